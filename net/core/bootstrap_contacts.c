@@ -22,7 +22,7 @@ static int latest_first(const void *a, const void *b)
 /* Returns the wall time of the last contact, or 0 if there was none since this node started. */
 static uint64_t reached_ms(struct fc_core *core, const struct fc_key *key)
 {
-    const struct fc_peer *peer = core ? fc_peer_find(core, key) : NULL;
+    const struct fc_peer *peer = core ? fc_peer_find(core, key) : nullptr;
     if (!peer)
         return 0;
     bool open = peer->session && peer->session->state == FC_SESSION_OPEN;

@@ -28,7 +28,7 @@ void fc_branch_check_destroy(struct fc_core *core)
     end_walk(core->branch, FC_BRANCH_UNANSWERED);
     fc_buf_finish(&core->branch->result.items);
     free(core->branch);
-    core->branch = NULL;
+    core->branch = nullptr;
 }
 
 enum fc_err fc_core_check_branch(struct fc_core *core, const struct fc_key *peer,
@@ -51,7 +51,7 @@ const struct fc_branch_result *fc_core_branch_result(const struct fc_core *core,
     const struct fc_branch_check *check = core->branch;
     if (!check || !fc_key_eq(&check->peer, peer) ||
         !fc_hash_eq(&check->walk.participant, participant))
-        return NULL;
+        return nullptr;
     return &check->result;
 }
 

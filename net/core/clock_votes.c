@@ -51,7 +51,7 @@ static struct fc_clock_vote *find_vote(struct ballot *ballot, const struct fc_ha
     for (uint32_t i = 0; i < ballot->count; i++)
         if (fc_hash_eq(&ballot->votes[i].operator_id, operator_id))
             return &ballot->votes[i];
-    return NULL;
+    return nullptr;
 }
 
 static void add_vote(struct ballot *ballot, const struct fc_node *node, int64_t offset_ms)
@@ -163,7 +163,7 @@ void fc_clock_votes_count(struct fc_core *core, const struct fc_clock_poll *poll
         .poll = poll,
         .own_offset_ms = fc_clock_offset_ms(poll->now_us, poll->wall_ms),
         .votes = calloc(core->session_count + FC_CLOCK_WITNESSES + 1, sizeof *ballot.votes)};
-    *out = (struct fc_clock_votes){0};
+    *out = (struct fc_clock_votes){};
     if (!ballot.votes)
         return;
     collect_peer_votes(&ballot);

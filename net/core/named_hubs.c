@@ -43,7 +43,7 @@ static const struct {
                                "exceeds the limit of 16 named nodes; name single nodes by key"},
 };
 
-_Static_assert(FC_VIEW_NAMED_MAX == 16, "the text above states the limit");
+static_assert(FC_VIEW_NAMED_MAX == 16, "the text above states the limit");
 
 const char *fc_named_hub_code(enum fc_named_hub_state state)
 {
@@ -71,7 +71,7 @@ enum fc_err fc_core_set_hubs(struct fc_core *core, const char *const *names, uin
         hubs->names[hubs->name_count++] = strdup(names[i]);
         if (!hubs->names[i]) {
             fc_named_hubs_destroy(hubs);
-            hubs = NULL;
+            hubs = nullptr;
         }
     }
     if (!hubs)
@@ -135,7 +135,7 @@ static enum fc_named_hub_state add_member(struct fc_core *core, const char *name
 static enum fc_named_hub_state add_name(struct fc_core *core, const char *name)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(core->config.replica);
-    struct fc_node found = {0};
+    struct fc_node found = {};
     struct fc_hash id = {{0}};
     size_t nodes = 0, members = 0;
 

@@ -85,8 +85,8 @@ static void choose_nodes(struct fc_core *core, struct fc_survey *survey)
     const struct fc_ledger *ledger = fc_replica_ledger(core->config.replica);
     const struct fc_survey before = *survey;
     const bool include_dial_only = awaits_dial_only(core, ledger);
-    uint64_t ranks[FC_SURVEY_NODES_MAX] = {0};
-    struct fc_node node, self = {0};
+    uint64_t ranks[FC_SURVEY_NODES_MAX] = {};
+    struct fc_node node, self = {};
     /* If the ledger does not list this node, `self` stays zero and matches no operator. */
     (void)!fc_ledger_node(ledger, &core->config.node_key, &self);
 
@@ -204,7 +204,7 @@ void fc_survey_run(struct fc_core *core)
     survey->is_still_wanted = false;
     if (core->now_us >= survey->until_us) {
         free(survey);
-        core->survey = NULL;
+        core->survey = nullptr;
         core->surveyed_ms = 0;
         return;
     }
@@ -244,7 +244,7 @@ uint32_t fc_core_survey(struct fc_core *core, bool restart,
 
 enum fc_survey_result fc_survey_result(const struct fc_survey_node *nodes, uint32_t count)
 {
-    uint32_t by_state[FC_SURVEY_CURRENT + 1] = {0}, voters = 0;
+    uint32_t by_state[FC_SURVEY_CURRENT + 1] = {}, voters = 0;
     for (uint32_t i = 0; i < count; i++) {
         /* A node of this node's own operator may be the machine that is being replaced. If it is
          * SILENT, it is left out, so that the survey can be complete without it. It counts towards

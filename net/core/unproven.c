@@ -24,7 +24,7 @@ static void promote(struct fc_core *core, struct fc_session *session)
 static bool may_stay(struct fc_core *core, const struct fc_session *session)
 {
     if (session->state != FC_SESSION_OPEN)
-        return fc_listed_find(core, &session->key) != NULL;
+        return fc_listed_find(core, &session->key) != nullptr;
     return session->unproven && fc_greet_may_prove(core, session);
 }
 

@@ -81,7 +81,7 @@ static enum fc_err collect_arrival(void *ctx, const struct fc_arrival *arrival)
     if (!fc_list_room(all->list, all->count, all->cap))
         return FC_E_NOMEM;
     all->list[all->count] = *arrival;
-    all->list[all->count++].record = (struct fc_span){0}; /* the bytes are only borrowed */
+    all->list[all->count++].record = (struct fc_span){}; /* the bytes are only borrowed */
     return FC_OK;
 }
 
@@ -93,7 +93,7 @@ static bool unblocks_entry(const struct fc_core *core, const struct fc_arrival *
     const struct fc_held *held =
         arrival->type == FC_RECORD_TAKEDOWN
             ? fc_ledger_find(fc_replica_ledger(core->config.replica), &arrival->hash)
-            : NULL;
+            : nullptr;
     return held && fc_rule_read(held->takedown.reason, &rule) && rule.kind == FC_RULE_LIFT;
 }
 
@@ -117,8 +117,8 @@ static void report_arrival(struct fc_core *core, const struct fc_pending_source 
                            const struct fc_arrival *arrival, bool is_from_peer)
 {
     const struct fc_core_observer *observer = &core->config.observer;
-    const struct fc_session *sender = is_from_peer ? from->session : NULL;
-    const struct fc_key *key = sender ? &sender->key : NULL;
+    const struct fc_session *sender = is_from_peer ? from->session : nullptr;
+    const struct fc_key *key = sender ? &sender->key : nullptr;
     bool pushed = is_from_peer && from->pushed;
     const bool is_offer = fc_push_is_offer(core, arrival);
 
@@ -187,7 +187,7 @@ static void report_arrival(struct fc_core *core, const struct fc_pending_source 
 void fc_arrivals_tell(struct fc_core *core, const struct fc_pending_source *from,
                       const struct fc_hash *hash)
 {
-    struct arrivals all = {0};
+    struct arrivals all = {};
     struct fc_arrival_mark mark = fc_replica_arrival_mark(core->config.replica);
     if (mark.epoch != core->seen_epoch) {
         /* The log has restarted. Read it from its beginning, and forget all positions in the old

@@ -15,7 +15,7 @@ static bool may_lose_to_older(struct fc_core *core, const struct fc_hash *partic
     if (fc_core_store_failed(core, err))
         return false;
     if (err != FC_OK)
-        feed = (struct fc_feed){0};
+        feed = (struct fc_feed){};
     return fc_frozen_by(fc_replica_ledger(core->config.replica), participant, feed.version,
                         &freeze) &&
            !fc_frozen_names(&freeze, &feed.head_hash);

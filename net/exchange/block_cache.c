@@ -47,7 +47,7 @@ void fc_block_cache_clear(struct fc_core *core)
         remove_block(cache, cache->count - 1);
     free(cache->blocks);
     free(cache);
-    core->block_cache = NULL;
+    core->block_cache = nullptr;
 }
 
 void fc_block_cache_review(struct fc_core *core)
@@ -82,7 +82,7 @@ const struct fc_packed_block *fc_block_cache_find(struct fc_core *core,
     for (uint32_t i = 0; cache && i < cache->count; i++)
         if (is_same_block(&cache->blocks[i].id, id))
             return &cache->blocks[i].block;
-    return NULL;
+    return nullptr;
 }
 
 /* Returns NULL if memory runs out. */

@@ -11,7 +11,7 @@ static struct fc_backoff *find_backoff(const struct fc_core *core,
     for (uint32_t i = 0; i < core->backoff_count; i++)
         if (fc_hash_eq(&core->backoffs[i].participant, participant))
             return &core->backoffs[i];
-    return NULL;
+    return nullptr;
 }
 
 uint64_t fc_backoff_until_us(const struct fc_core *core, const struct fc_hash *participant)
@@ -40,7 +40,7 @@ static struct fc_backoff *allocate_backoff(struct fc_core *core)
     }
     if (!fc_list_room(core->backoffs, core->backoff_count, core->backoff_cap)) {
         core->err = FC_E_NOMEM;
-        return NULL;
+        return nullptr;
     }
     return &core->backoffs[core->backoff_count++];
 }

@@ -26,7 +26,7 @@ static bool ensure_list(struct fc_core *core)
 {
     if (!core->paused)
         core->paused = calloc(FC_LOADS_MAX, sizeof *core->paused);
-    return core->paused != NULL;
+    return core->paused != nullptr;
 }
 
 static void append(struct fc_core *core, const struct fc_hash *participant, struct fc_load *load,
@@ -56,7 +56,7 @@ void fc_paused_keep(struct fc_core *core, struct fc_catchup *load)
         drop_oldest(core);
     fc_load_pause(load->load);
     append(core, &load->participant, load->load, load->since);
-    load->load = NULL;
+    load->load = nullptr;
 }
 
 void fc_paused_restore(struct fc_core *core)

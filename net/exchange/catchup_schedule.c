@@ -141,7 +141,7 @@ static bool wants_transfer(const struct fc_core *core, const struct fc_pending *
  * feed, or if it offers any feed while other peers occupy all the slots. */
 static bool blocks_priority(const struct fc_core *core, const struct fc_catchup *load)
 {
-    bool full = count_loading(core, NULL) >= FC_LOADS_MAX;
+    bool full = count_loading(core, nullptr) >= FC_LOADS_MAX;
     for (uint32_t i = 0; i < core->session_count; i++) {
         const struct fc_session *session = core->sessions[i];
         if (session == load->session || session->state != FC_SESSION_OPEN || !has_priority(session))
@@ -202,7 +202,7 @@ static bool has_stalled(struct fc_core *core, const struct fc_catchup *load, enu
         core->stall_at_us = fc_earlier(core->stall_at_us, stalls_at_us);
         return false;
     }
-    if (rival == FC_RIVAL_FOR_SLOT && count_loading(core, NULL) < FC_LOADS_MAX)
+    if (rival == FC_RIVAL_FOR_SLOT && count_loading(core, nullptr) < FC_LOADS_MAX)
         return false;
     for (uint32_t i = 0; i < core->session_count; i++) {
         const struct fc_session *session = core->sessions[i];
@@ -270,7 +270,7 @@ static bool ensure_slots(struct fc_core *core)
         core->load_count = slots;
     else
         core->err = FC_E_NOMEM;
-    return core->loads != NULL;
+    return core->loads != nullptr;
 }
 
 /* Returns NULL if completed transfers, which keep their slots until the batch ends, have taken all
@@ -280,7 +280,7 @@ static struct fc_catchup *find_free_slot(struct fc_core *core)
     for (uint32_t i = 0; i < core->load_count; i++)
         if (!core->loads[i].used)
             return &core->loads[i];
-    return NULL;
+    return nullptr;
 }
 
 void fc_catchup_schedule(struct fc_core *core)
@@ -295,8 +295,8 @@ void fc_catchup_schedule(struct fc_core *core)
 
     core->catchup_due = false;
     core->catchup_at_us = FC_NEVER;
-    for (uint32_t loading = count_loading(core, NULL); loading < FC_LOADS_MAX; loading++) {
-        struct candidate next = {0};
+    for (uint32_t loading = count_loading(core, nullptr); loading < FC_LOADS_MAX; loading++) {
+        struct candidate next = {};
         /* Try the peers that are not suspect first, and then the suspect ones. */
         if (!next_candidate(core, false, &next) && !next_candidate(core, true, &next))
             return;

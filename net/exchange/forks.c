@@ -21,7 +21,7 @@ static struct fork *find_fork(const struct fc_core *core, const struct fc_hash *
     for (size_t i = 0; i < count_forks(core); i++)
         if (fc_hash_eq(&fork_at(core, i)->participant, participant))
             return fork_at(core, i);
-    return NULL;
+    return nullptr;
 }
 
 /* A recovery ends a fork, because it begins a new incarnation. So does a head above the peer's,

@@ -33,7 +33,7 @@ static void send_symbols(struct fc_core *core, struct fc_session *session,
     struct fc_arrival_mark mark = fc_replica_arrival_mark(core->config.replica);
     struct fc_wire message = {.kind = FC_WIRE_SKETCH,
                               .sketch = {.epoch = mark.epoch, .index = mark.index}};
-    struct fc_buf coded = {0};
+    struct fc_buf coded = {};
 
     /* The peer already has `request->from` symbols. They remain valid only if this node has
      * accepted no record since, that is, if the number of its newest record (`mark.index`) is
@@ -157,8 +157,9 @@ static enum fc_err find_wanted(void *ctx, const struct fc_held_item *held)
         if (!same && !(held->feed && fc_holding_covers(&held->item, &wanted->item)))
             continue;
         lookup->is_found[wanted->position] = true;
-        lookup->found[wanted->position] = (struct found){
-            held->feed != NULL, held->feed ? held->feed->participant : held->record->record.hash};
+        lookup->found[wanted->position] =
+            (struct found){held->feed != nullptr,
+                           held->feed ? held->feed->participant : held->record->record.hash};
     }
     return FC_OK;
 }
@@ -177,9 +178,10 @@ static void append_found(struct fc_core *core, const struct found *found, struct
         }
         return;
     }
-    struct fc_buf record = {0};
+    struct fc_buf record = {};
     bool has_ops;
-    enum fc_err err = fc_replica_head(core->config.replica, &found->hash, &record, NULL, &has_ops);
+    enum fc_err err =
+        fc_replica_head(core->config.replica, &found->hash, &record, nullptr, &has_ops);
     if (!fc_core_store_failed(core, err) && err == FC_OK) {
         fc_pack_bin(records, fc_buf_span(&record));
         (*count)++;
@@ -193,7 +195,7 @@ static void send_found(struct fc_core *core, struct fc_session *session,
                        const struct lookup *lookup)
 {
     struct fc_wire message = {.kind = FC_WIRE_RECORDS};
-    struct fc_buf records = {0};
+    struct fc_buf records = {};
     uint32_t count = 0, position = 0;
     for (; position < lookup->count && records.len < FC_PAGE_BYTES && core->err == FC_OK;
          position++)

@@ -91,7 +91,7 @@ static enum fc_err send_block(struct fc_core *core, struct fc_session *session,
                                         .done = served->has_sent_entries,
                                         .items = fc_buf_span(&entries->items),
                                         .frames = fc_buf_span(&entries->frames)}};
-    struct fc_buf head = {0};
+    struct fc_buf head = {};
     enum fc_err err = FC_OK;
     if (served->first || message.block.done)
         err = fc_large_version_head(core->config.replica, &served->large, &head);
@@ -115,7 +115,7 @@ static enum fc_err send_block(struct fc_core *core, struct fc_session *session,
 static enum fc_err send_empty_block(struct fc_core *core, struct fc_session *session,
                                     struct fc_served *served)
 {
-    return send_block(core, session, served, &(struct fc_packed_block){0});
+    return send_block(core, session, served, &(struct fc_packed_block){});
 }
 
 static enum fc_err pack_block(struct fc_core *core, const struct fc_served *served,
@@ -147,7 +147,7 @@ static void finish_plain_block(struct fc_version_block *plain)
 static enum fc_err make_block(struct fc_core *core, struct fc_served *served,
                               const struct fc_block_id *id, struct fc_packed_block *out)
 {
-    struct fc_version_block plain = {0};
+    struct fc_version_block plain = {};
     enum fc_err err = pack_block(core, served, &plain, out);
     const uint64_t packed_bytes = out->items.len + out->frames.len;
     if (err == FC_OK && packed_bytes > FC_LARGE_BLOCK_BYTES + FC_LARGE_BLOCK_BYTES / 4) {
@@ -173,7 +173,7 @@ static enum fc_err send_entries(struct fc_core *core, struct fc_session *session
         return err;
     const struct fc_block_id id = {feed.participant, feed.head_hash, served->large.version,
                                    served->at};
-    struct fc_packed_block packed = {0};
+    struct fc_packed_block packed = {};
     const struct fc_packed_block *block = fc_block_cache_find(core, &id);
     if (!block) {
         err = make_block(core, served, &id, &packed);

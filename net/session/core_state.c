@@ -33,5 +33,5 @@ struct fc_codec *fc_core_codec(struct fc_core *core)
     if (fc_replica_codec(core->config.replica, &codec) == FC_OK)
         return codec;
     core->err = FC_E_NOMEM;
-    return NULL;
+    return nullptr;
 }

@@ -41,7 +41,7 @@ static bool has_read_all(const struct fc_session *session)
 
 bool fc_cursor_is_synced(const struct fc_session *session)
 {
-    return has_read_all(session) && has_no_relevant_pending(session, NULL);
+    return has_read_all(session) && has_no_relevant_pending(session, nullptr);
 }
 
 bool fc_cursor_has_all_that_fits(const struct fc_core *core, const struct fc_session *session)

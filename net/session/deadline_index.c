@@ -36,7 +36,7 @@ bool fc_agenda_reserve(struct fc_agenda *agenda, uint32_t count)
 void fc_agenda_finish(struct fc_agenda *agenda)
 {
     free(agenda->tree);
-    *agenda = (struct fc_agenda){0};
+    *agenda = (struct fc_agenda){};
 }
 
 struct fc_agenda_entry fc_agenda_get(const struct fc_agenda *agenda, uint32_t place)

@@ -7,7 +7,6 @@
 #ifndef FC_NET_SESSION_DEADLINE_INDEX_H
 #define FC_NET_SESSION_DEADLINE_INDEX_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct fc_agenda_entry {

@@ -11,7 +11,7 @@ enum { COMPRESSION_RATIO = 3, BYTES_PER_ENTRY = 1200 };
 /* Keeps the products below from overflowing, whatever a head states. */
 static const uint64_t stated_max = (uint64_t)1 << 44, permille_max = (uint64_t)1 << 19;
 
-_Static_assert(FC_SPACE_WAITING_MAX == FC_PENDING_MAX / 2, "see fc_pending_has_room");
+static_assert(FC_SPACE_WAITING_MAX == FC_PENDING_MAX / 2, "see fc_pending_has_room");
 
 static uint64_t at_most(uint64_t value, uint64_t limit)
 {
@@ -36,7 +36,7 @@ const struct fc_waiting_feed *fc_space_waiting(const struct fc_core *core,
     const size_t at = position_of(space, participant);
     const bool is_listed =
         at < space->waiting_count && fc_hash_eq(&space->waiting[at].participant, participant);
-    return is_listed ? &space->waiting[at] : NULL;
+    return is_listed ? &space->waiting[at] : nullptr;
 }
 
 enum fc_err fc_space_put_waiting(struct fc_core *core, const struct fc_waiting_feed *feed)
@@ -134,7 +134,7 @@ static uint64_t estimate_growth(const struct fc_core *core, const struct fc_head
 {
     struct fc_feed held;
     if (fc_replica_feed(core->config.replica, &head->participant, &held) != FC_OK)
-        held = (struct fc_feed){0};
+        held = (struct fc_feed){};
     const uint64_t entries = at_most(head->entries, stated_max);
     const uint64_t bytes = at_most(head->bytes, stated_max);
     return saturating_sub((bytes / COMPRESSION_RATIO) + (entries * BYTES_PER_ENTRY),

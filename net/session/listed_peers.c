@@ -9,7 +9,7 @@ static struct fc_listed *find_peer(struct fc_listed *list, uint32_t count, const
     for (uint32_t i = 0; i < count; i++)
         if (fc_key_eq(&list[i].info.key, key))
             return &list[i];
-    return NULL;
+    return nullptr;
 }
 
 struct fc_listed *fc_listed_find(const struct fc_core *core, const struct fc_key *key)
@@ -46,7 +46,7 @@ static bool add_endpoint(struct fc_listed *peer, struct fc_span endpoint)
     uint8_t *copy = fc_span_dup(endpoint);
     if (copy)
         peer->endpoints[peer->endpoint_count++] = fc_span(copy, endpoint.len);
-    return copy != NULL;
+    return copy != nullptr;
 }
 
 static bool is_revoked(const struct fc_ledger *ledger, const struct fc_hash *id)
@@ -64,7 +64,7 @@ static const struct fc_key *former_node(const struct fc_ledger *ledger, const st
     if (held->record.type == FC_RECORD_DESCRIPTOR &&
         (held->descriptor.retired || is_revoked(ledger, &held->descriptor.participant)))
         return &held->descriptor.node_key;
-    return NULL;
+    return nullptr;
 }
 
 void fc_listed_review(struct fc_core *core)
@@ -82,7 +82,7 @@ void fc_listed_review(struct fc_core *core)
      * was one. */
     for (size_t i = 0; !all_members && i < fc_ledger_record_count(ledger); i++) {
         const struct fc_key *key = former_node(ledger, fc_ledger_record_at(ledger, i));
-        struct fc_listed *peer = key ? fc_listed_find(core, key) : NULL;
+        struct fc_listed *peer = key ? fc_listed_find(core, key) : nullptr;
         if (peer)
             peer->removed = fc_ledger_node(ledger, key, &node) != FC_OK;
     }
@@ -102,7 +102,7 @@ enum fc_err fc_listed_replace(struct fc_core *core, const struct fc_bootstrap *e
         if (fc_key_eq(key, &core->config.node_key))
             continue;
         if (!peer) {
-            const struct fc_listed *old = core->listed ? fc_listed_find(core, key) : NULL;
+            const struct fc_listed *old = core->listed ? fc_listed_find(core, key) : nullptr;
             peer = &list[peers++];
             peer->info = old ? old->info : (struct fc_bootstrap_info){.key = *key, .reason = ""};
             peer->misses = old ? old->misses : 0;
@@ -116,7 +116,7 @@ enum fc_err fc_listed_replace(struct fc_core *core, const struct fc_bootstrap *e
     }
 
     for (uint32_t i = 0; i < peers; i++) {
-        list[i].info.endpoint = list[i].endpoint_count ? list[i].endpoints[0] : (struct fc_span){0};
+        list[i].info.endpoint = list[i].endpoint_count ? list[i].endpoints[0] : (struct fc_span){};
         for_view[i] = (struct fc_bootstrap){list[i].info.key, list[i].info.endpoint};
     }
 

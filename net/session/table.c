@@ -64,7 +64,7 @@ struct fc_session *fc_session_find(struct fc_core *core, fc_link link)
          i < core->session_count && core->by_link[i]->link == link; i++)
         if (core->by_link[i]->state != FC_SESSION_CLOSED)
             return core->by_link[i];
-    return NULL;
+    return nullptr;
 }
 
 void fc_session_wake(struct fc_session *session)
@@ -80,7 +80,7 @@ struct fc_session *fc_sessions_next_awake(struct fc_core *core, uint32_t place)
 {
     place = fc_agenda_next(&core->agenda, place, core->now_us);
     if (place >= core->session_count)
-        return NULL;
+        return nullptr;
     fc_session_wake(core->sessions[place]);
     return core->sessions[place];
 }

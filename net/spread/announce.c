@@ -45,7 +45,7 @@ void fc_tree_unqueue(struct fc_spread *spread, struct fc_recent *recent, uint16_
  * (net/exchange/sync.h). */
 static void abandon_queue(struct fc_spread *spread, uint16_t link)
 {
-    for (struct fc_recent *recent = fc_recents_before(&spread->recents, NULL); recent;
+    for (struct fc_recent *recent = fc_recents_before(&spread->recents, nullptr); recent;
          recent = fc_recents_before(&spread->recents, recent))
         fc_recent_remove(recent, FC_RECENT_ANNOUNCE, link);
     spread->links[link].queued = 0;
@@ -107,7 +107,7 @@ static bool send_batch(struct fc_spread *spread, uint16_t link, struct fc_buf *i
                        uint32_t count, bool last)
 {
     struct fc_spread_list list = {count, fc_buf_span(items)};
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     fc_spread_encode_news(&list, &bytes);
     bool ok = !items->failed && !bytes.failed && fc_tree_is_open(spread, link);
     ok = ok && spread->host.announce(spread->host.ctx, &spread->links[link].key,
@@ -120,8 +120,8 @@ static bool send_batch(struct fc_spread *spread, uint16_t link, struct fc_buf *i
 /* Sends all of a link's queued announcements, at most FC_SPREAD_NEWS_MAX per message. */
 static void flush(struct fc_spread *spread, uint16_t link)
 {
-    struct fc_recent *recent = NULL;
-    struct fc_buf items = {0};
+    struct fc_recent *recent = nullptr;
+    struct fc_buf items = {};
     uint32_t count = 0;
     bool ok = true;
     struct fc_tree_link *peer = &spread->links[link];

@@ -90,11 +90,11 @@ static uint32_t flood_hops(const struct fc_spread *spread, uint32_t lenders)
  * should use or build its own tree, as it does after FC_TREE_BORROWS loans. */
 bool fc_tree_borrow(struct fc_spread *spread, struct fc_group *own, struct fc_tree_loan *loan)
 {
-    const struct fc_group *group, *nearest = NULL;
+    const struct fc_group *group, *nearest = nullptr;
     uint32_t at = 0, lenders = 0;
     if (fc_tree_exists(spread, own) || own->borrowed == FC_TREE_BORROWS)
         return false;
-    while ((group = fc_groups_next(&spread->groups, &at)) != NULL) {
+    while ((group = fc_groups_next(&spread->groups, &at)) != nullptr) {
         if (!can_lend(spread, group))
             continue;
         lenders++;

@@ -130,7 +130,7 @@ uint32_t fc_tree_way(struct fc_spread *spread, uint16_t link)
 
 void fc_tree_send(struct fc_spread *spread, uint16_t link, const struct fc_spread_message *message)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     fc_spread_encode(message, &bytes);
     if (!bytes.failed && fc_tree_is_open(spread, link))
         spread->host.send(spread->host.ctx, &spread->links[link].key, fc_buf_span(&bytes));
@@ -141,7 +141,7 @@ void fc_tree_send(struct fc_spread *spread, uint16_t link, const struct fc_sprea
 void fc_tree_send_group(struct fc_spread *spread, enum fc_spread_kind kind, uint16_t link,
                         uint32_t id)
 {
-    struct fc_buf groups = {0};
+    struct fc_buf groups = {};
     fc_spread_put_group(&groups, id);
     struct fc_spread_message message = {.kind = kind, .groups = {1, fc_buf_span(&groups)}};
     if (!groups.failed)

@@ -27,7 +27,7 @@ static inline void *fc_link_rows_widen(void *rows, size_t count, size_t cap, siz
 {
     uint8_t *wider = calloc(cap ? cap : 1, new_bytes);
     if (!wider)
-        return NULL;
+        return nullptr;
     for (size_t i = 0; i < count; i++)
         memcpy(wider + i * new_bytes, (const uint8_t *)rows + i * old_bytes, old_bytes);
     free(rows);

@@ -9,8 +9,8 @@
 /* An attempt on any address but the last gets only the handshake timeout divided by this. That is
  * still enough to survive the loss of its first packet. */
 enum { TIMEOUT_DIVISOR = 4 };
-_Static_assert(FC_ADDRESSES_MAX - 1 <= TIMEOUT_DIVISOR,
-               "the last is reached within the time of one");
+static_assert(FC_ADDRESSES_MAX - 1 <= TIMEOUT_DIVISOR,
+              "the last is reached within the time of one");
 
 /* Starts to connect a ZeroMQ DEALER socket to the address. The socket's monitor will report the
  * outcome. `last` is set if no other address remains. Returns false if the attempt could not be
@@ -39,7 +39,7 @@ static bool try_next_address(struct fc_transport *transport, struct fc_transport
     struct fc_dial *dial = link->dial;
     for (;;) {
         fc_transport_socket_close(link->dealer, link->monitor);
-        link->dealer = link->monitor = NULL;
+        link->dealer = link->monitor = nullptr;
         /* Stop watching the old connection's unread bytes (intake_monitor.h). */
         fc_intake_leave(transport->intake, link->watched);
         link->watched = 0;
@@ -85,7 +85,7 @@ static struct fc_dial *dial_create(struct fc_span endpoint, uint64_t now_ms)
     struct fc_dial *dial = calloc(1, sizeof *dial);
     if (!dial || !fc_endpoint_split(endpoint, &parts)) {
         free(dial);
-        return NULL;
+        return nullptr;
     }
     memcpy(dial->host, parts.host.data, parts.host.len);
     memcpy(dial->port, parts.port.data, parts.port.len);

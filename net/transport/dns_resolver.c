@@ -45,7 +45,7 @@ enum fc_err fc_names_create(const struct fc_lookup *lookup, int wake_fd, struct 
         return FC_E_NOMEM;
     (*names)->lookup = *lookup;
     (*names)->wake_fd = wake_fd;
-    pthread_mutex_init(&(*names)->lock, NULL);
+    pthread_mutex_init(&(*names)->lock, nullptr);
     return FC_OK;
 }
 
@@ -92,7 +92,7 @@ static void interleave(const struct fc_address *found, size_t count, struct fc_a
  * destroyed the resolver. */
 static struct name *next_waiting(struct fc_names *names)
 {
-    struct name *oldest = NULL;
+    struct name *oldest = nullptr;
     for (uint32_t i = 0; names->wake_fd >= 0 && i < names->count; i++) {
         struct name *name = names->list[i];
         if (name->stage == QUEUED && (!oldest || name->asked_ms < oldest->asked_ms))
@@ -133,7 +133,7 @@ static void *resolver_main(void *arg)
     struct fc_address found[FOUND_MAX];
     struct name *name;
     pthread_mutex_lock(&names->lock);
-    while ((name = next_waiting(names)) != NULL) {
+    while ((name = next_waiting(names)) != nullptr) {
         name->stage = RESOLVING; /* the entry does not move, and its host does not change */
         pthread_mutex_unlock(&names->lock);
         size_t count = names->lookup.find(names->lookup.ctx, name->host, found, FOUND_MAX);
@@ -144,13 +144,13 @@ static void *resolver_main(void *arg)
     }
     names->threads--;
     unlock_and_free_if_unused(names);
-    return NULL;
+    return nullptr;
 }
 
 static void add_thread(struct fc_names *names)
 {
     if (names->threads < FC_LOOKUPS_MAX &&
-        fc_thread_start(NULL, "resolver", FC_THREAD_BLOCKING, resolver_main, names))
+        fc_thread_start(nullptr, "resolver", FC_THREAD_BLOCKING, resolver_main, names))
         names->threads++;
 }
 
@@ -164,7 +164,7 @@ static void queue_lookup(struct fc_names *names, struct name *name)
 /* Returns a free slot, or else that of the least recently used idle name, or NULL. */
 static struct name **find_slot(struct fc_names *names)
 {
-    struct name **oldest = NULL;
+    struct name **oldest = nullptr;
     if (names->count < FC_NAMES_KEPT)
         return &names->list[names->count];
     for (uint32_t i = 0; i < names->count; i++) {
@@ -181,9 +181,9 @@ static struct name *find_or_add_name(struct fc_names *names, const char *host)
         if (strcasecmp(names->list[i]->host, host) == 0)
             return names->list[i];
     struct name **slot = find_slot(names);
-    struct name *name = slot ? calloc(1, sizeof *name) : NULL;
+    struct name *name = slot ? calloc(1, sizeof *name) : nullptr;
     if (!name)
-        return NULL;
+        return nullptr;
     strncpy(name->host, host, FC_HOST_BYTES_MAX);
     if (slot == &names->list[names->count])
         names->count++;
@@ -196,7 +196,7 @@ static struct name *find_or_add_name(struct fc_names *names, const char *host)
 static bool parse_numeric_host(const char *host, struct fc_addresses *out)
 {
     uint8_t bytes[16];
-    bool ipv6 = strchr(host, ':') != NULL;
+    bool ipv6 = strchr(host, ':') != nullptr;
     if (inet_pton(ipv6 ? AF_INET6 : AF_INET, host, bytes) != 1)
         return false;
     *out = (struct fc_addresses){.list = {{.ipv6 = ipv6}}, .count = 1};

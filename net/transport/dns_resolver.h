@@ -7,7 +7,6 @@
 #include "net/transport/endpoint.h"
 #include "net/transport/host_lookup.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

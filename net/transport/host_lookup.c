@@ -9,7 +9,7 @@
 /* Returns false if the address is neither IPv4 nor IPv6. */
 static bool read_address(const struct sockaddr *from, struct fc_address *out)
 {
-    const void *bytes = NULL;
+    const void *bytes = nullptr;
     if (from->sa_family == AF_INET)
         bytes = &((const struct sockaddr_in *)(const void *)from)->sin_addr;
     else if (from->sa_family == AF_INET6)
@@ -22,10 +22,10 @@ static size_t lookup_with_getaddrinfo(void *ctx, const char *host, struct fc_add
                                       size_t max)
 {
     const struct addrinfo hints = {.ai_socktype = SOCK_STREAM};
-    struct addrinfo *found = NULL;
+    struct addrinfo *found = nullptr;
     size_t count = 0;
     (void)ctx;
-    int status = getaddrinfo(host, NULL, &hints, &found);
+    int status = getaddrinfo(host, nullptr, &hints, &found);
     if (status != 0)
         return status == EAI_AGAIN ? FC_LOOKUP_UNANSWERED : 0;
     for (const struct addrinfo *entry = found; entry && count < max; entry = entry->ai_next)
@@ -45,7 +45,7 @@ static bool is_link_local(const struct sockaddr *address)
 
 size_t fc_lookup_interface(const char *name, struct fc_address *list, size_t max)
 {
-    struct ifaddrs *all = NULL;
+    struct ifaddrs *all = nullptr;
     size_t count = 0;
     if (getifaddrs(&all) != 0)
         return 0;

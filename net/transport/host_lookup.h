@@ -3,7 +3,6 @@
 #ifndef FC_NET_TRANSPORT_HOST_LOOKUP_H
 #define FC_NET_TRANSPORT_HOST_LOOKUP_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -195,7 +195,7 @@ static void check_handshakes(struct fc_intake *intake)
 /* Closes each connection that is over its limit, and the largest if the total is. */
 static void check_backlogs(struct fc_intake *intake)
 {
-    struct connection *largest = NULL;
+    struct connection *largest = nullptr;
     uint64_t total = 0;
     for (uint32_t i = 0; i < intake->count; i++) {
         struct connection *conn = &intake->list[i];
@@ -240,7 +240,7 @@ static void *watch_main(void *arg)
         stopping = intake->stopping;
         pthread_mutex_unlock(&intake->lock);
     }
-    return NULL;
+    return nullptr;
 }
 
 /* -- from the outside -------------------------------------------------------------------------- */
@@ -252,7 +252,7 @@ enum fc_err fc_intake_create(const struct fc_intake_bounds *bounds, struct fc_in
         return FC_E_NOMEM;
     created->bounds = *bounds;
     created->wake_fd = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
-    pthread_mutex_init(&created->lock, NULL);
+    pthread_mutex_init(&created->lock, nullptr);
     if (created->wake_fd >= 0 && fc_thread_start(&created->thread, "intake-monitor",
                                                  FC_THREAD_MONITOR, watch_main, created)) {
         *intake = created;

@@ -57,7 +57,7 @@ static struct fc_visit *find_visit(const struct fc_visits *visits, const struct 
     for (uint32_t i = 0; i < visits->count; i++)
         if (fc_key_eq(&visits->list[i].key, key))
             return &visits->list[i];
-    return NULL;
+    return nullptr;
 }
 
 static void schedule(struct fc_visits *visits, struct fc_visit *visit, uint64_t at_us)

@@ -76,7 +76,7 @@ bool fc_hub_audits_take_near_try(struct fc_view *view)
 
 struct fc_registry_place *fc_hub_audits_surplus(struct fc_view *view)
 {
-    struct fc_registry_place *oldest = NULL;
+    struct fc_registry_place *oldest = nullptr;
     uint32_t count = 0;
     for (uint32_t i = 0; i < view->count; i++) {
         struct fc_registry_place *place = &view->places[i];
@@ -86,7 +86,7 @@ struct fc_registry_place *fc_hub_audits_surplus(struct fc_view *view)
         if (!oldest || place->due_us < oldest->due_us)
             oldest = place;
     }
-    return count > FOUND_LINKS_MAX ? oldest : NULL;
+    return count > FOUND_LINKS_MAX ? oldest : nullptr;
 }
 
 bool fc_hub_audits_includes(struct fc_view *view, const struct fc_key *key)

@@ -123,7 +123,7 @@ static void collect_links(struct fc_view *view, bool include_pending, struct lin
  * ranks. */
 static const struct link *find_worst_link(struct links *links)
 {
-    const struct link *worst = NULL;
+    const struct link *worst = nullptr;
     for (uint32_t i = 0; i < links->count; i++) {
         struct link *link = &links->list[i];
         if (!is_ranked(link->place))
@@ -162,7 +162,7 @@ static bool find_best_hub(struct fc_view *view, const struct links *links,
     const struct fc_view_host *host = &view->host;
     struct fc_view_walk walk = fc_view_walk_begin(host, host->random(host->ctx, INT64_MAX));
     struct fc_view_node node;
-    struct rank best = {0};
+    struct rank best = {};
     bool found = false;
     *has_unlinked = false;
     for (uint32_t i = 0; i < SAMPLE_MAX && fc_view_walk_next(&walk, &node); i++) {
@@ -242,7 +242,7 @@ bool fc_hubs_pick(struct fc_view *view, struct fc_key *out)
     bool has_unlinked;
     collect_links(view, true, &links);
     view->hubs.settled_count = 0;
-    bool found = find_best_hub(view, &links, NULL, out, &has_unlinked);
+    bool found = find_best_hub(view, &links, nullptr, out, &has_unlinked);
     if (found && !is_missed(view, out))
         return true;
 
@@ -290,11 +290,11 @@ struct fc_registry_place *fc_hubs_surplus(struct fc_view *view)
             chosen++;
     }
     if (chosen <= wanted)
-        return NULL;
+        return nullptr;
     collect_links(view, false, &links);
     const struct link *worst = find_worst_link(&links);
     view->hubs.settled_count = 0;
-    return worst ? worst->place : NULL;
+    return worst ? worst->place : nullptr;
 }
 
 bool fc_hubs_is_nearer(const struct fc_view *view, const struct fc_key *key)

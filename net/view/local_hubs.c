@@ -13,7 +13,7 @@ struct link_counts {
 
 static struct link_counts count_links(const struct fc_view *view)
 {
-    struct link_counts counts = {0};
+    struct link_counts counts = {};
     for (uint32_t i = 0; i < view->count; i++) {
         const struct fc_registry_place *place = &view->places[i];
         if (fc_registry_is_local(place)) {
@@ -53,7 +53,7 @@ static bool next_in_order(struct fc_view *view, struct fc_key *out)
 {
     const struct fc_view_host *host = &view->host;
     struct fc_view_node self, node;
-    struct fc_hub_score best = {0};
+    struct fc_hub_score best = {};
     bool found = false;
     if (!host->find_node(host->ctx, &host->self, &self))
         return false;
@@ -108,9 +108,9 @@ struct fc_registry_place *fc_local_hubs_surplus(struct fc_view *view)
 {
     const struct link_counts counts = count_links(view);
     if (counts.ordinary + counts.local <= fc_hubs_wanted(view))
-        return NULL;
+        return nullptr;
     for (uint32_t i = 0; i < view->count; i++)
         if (view->places[i].state == ACTIVE && fc_registry_is_local(&view->places[i]))
             return &view->places[i];
-    return NULL;
+    return nullptr;
 }

@@ -8,7 +8,7 @@ struct fc_registry_place *fc_registry_find(struct fc_view *view, const struct fc
     for (uint32_t i = 0; i < view->count; i++)
         if (fc_key_eq(&view->places[i].key, key))
             return &view->places[i];
-    return NULL;
+    return nullptr;
 }
 
 bool fc_registry_is_named(const struct fc_view *view, const struct fc_key *key)
@@ -22,7 +22,7 @@ bool fc_registry_is_named(const struct fc_view *view, const struct fc_key *key)
 struct fc_registry_place *fc_registry_add(struct fc_view *view, const struct fc_key *key)
 {
     if (!fc_list_room(view->places, view->count, view->cap))
-        return NULL;
+        return nullptr;
     struct fc_registry_place *place = &view->places[view->count++];
     uint64_t idle_us = view->count > CROWD ? CROWD_US : IDLE_US;
     *place = (struct fc_registry_place){.key = *key,

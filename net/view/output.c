@@ -5,7 +5,7 @@ enum { REPORT_US = 600 * 1000000 };
 void fc_view_send(const struct fc_view_host *host, const struct fc_key *key,
                   struct fc_view_message message)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     fc_view_encode(&message, &bytes);
     if (!bytes.failed)
         host->send(host->ctx, key, fc_buf_span(&bytes));

@@ -25,12 +25,13 @@ static struct fc_served_peer *find_peer(const struct fc_served_nodes *served,
                                         const struct fc_key *key)
 {
     size_t at = position(served, key);
-    return at < served->count && fc_key_eq(&served->peers[at].key, key) ? &served->peers[at] : NULL;
+    return at < served->count && fc_key_eq(&served->peers[at].key, key) ? &served->peers[at]
+                                                                        : nullptr;
 }
 
 bool fc_served_has(const struct fc_served_nodes *served, const struct fc_key *key)
 {
-    return find_peer(served, key) != NULL;
+    return find_peer(served, key) != nullptr;
 }
 
 /* Schedules the closing of a link. The time is rounded up to a whole second, so that the table is
@@ -106,7 +107,7 @@ static bool evict(struct fc_served_nodes *served, enum fc_view_priority priority
 {
     if (priority == FC_VIEW_LOW)
         return false;
-    struct fc_served_peer *victim = NULL;
+    struct fc_served_peer *victim = nullptr;
     int least = urgency(priority);
     uint64_t start = served->host->random(served->host->ctx, served->count);
     for (uint32_t i = 0; i < served->count && least > 0; i++) {

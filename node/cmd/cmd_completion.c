@@ -52,13 +52,13 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    FC_ARGUMENT(verb, NULL), FC_ARGUMENTS(words, word_count, NULL), {0}};
+    FC_ARGUMENT(verb, nullptr), FC_ARGUMENTS(words, word_count, nullptr), {0}};
 
 static void check(struct argp_state *state)
 {
     const struct input *input = state->input;
     fc_cli_check_subcommand(state, input->verb,
-                            (const char *const[]){"bash", "zsh", "fish", "words", NULL});
+                            (const char *const[]){"bash", "zsh", "fish", "words", nullptr});
     const bool takes_words = strcmp(input->verb, "words") == 0;
     if (takes_words && input->word_count == 0)
         argp_error(state, "missing argument: the word to complete, which may be empty");

@@ -30,7 +30,7 @@ static bool is_separator(const char *word)
 
 static struct line read_line(const struct fc_command_entry *commands, char *const *words, int count)
 {
-    struct line line = {0};
+    struct line line = {};
     for (int i = 0; i < count; i++) {
         if (line.expects_value) {
             line.expects_value = is_separator(words[i]);
@@ -128,7 +128,7 @@ bool fc_completion_print(const struct fc_command_entry *commands, char *const *w
         offer_commands(commands, typed);
         offer(typed, "", fc_span_str("help"), "");
         if (is_option) {
-            offer_options(NULL, typed);
+            offer_options(nullptr, typed);
             offer(typed, "--", fc_span_str("version"), "");
         }
         return true;

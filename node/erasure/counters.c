@@ -58,8 +58,8 @@ static enum fc_err erase_once(struct fc_erasure_pass *pass, const char *key_path
     if (err != FC_OK)
         return err;
     /* Passing the last delta's hash allows its documents to be erased too. */
-    return fc_counter_erase(key_path, state->stored || state->superseded ? &last.head_hash : NULL,
-                            result);
+    return fc_counter_erase(key_path,
+                            state->stored || state->superseded ? &last.head_hash : nullptr, result);
 }
 
 /* Erases one counter's documents, retrying while the counter is locked, and reports the outcome.
@@ -68,8 +68,8 @@ static enum fc_err erase_once(struct fc_erasure_pass *pass, const char *key_path
  * counter is damaged. */
 static void erase_counter(struct fc_erasure_pass *pass, const char *path, const char *key_path)
 {
-    struct fc_counter_erasure result = {0};
-    struct delta_state state = {0};
+    struct fc_counter_erasure result = {};
+    struct delta_state state = {};
     enum fc_err err = erase_once(pass, key_path, &result, &state);
     for (int i = 1; i < ATTEMPTS && err == FC_E_LOCKED; i++) {
         usleep(PAUSE_US);

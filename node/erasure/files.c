@@ -11,7 +11,7 @@ void fc_erasure_each_file(struct fc_erasure_pass *pass, const char *folder,
                           void (*visit)(struct fc_erasure_pass *pass, const char *path,
                                         const char *name))
 {
-    struct fc_directory files = {0};
+    struct fc_directory files = {};
     char *full = fc_home_path(&pass->cli->home, folder);
     enum fc_err err = full ? fc_directory_list_if_any(full, "*", &files) : FC_E_NOMEM;
     for (size_t i = 0; i < files.count && err == FC_OK; i++) {

@@ -54,6 +54,6 @@ void fc_erasure_leftovers(struct fc_erasure_pass *pass)
     fc_erasure_each_file(pass, fc_folder_drafts.path, visit_pending);
     fc_erasure_each_file(pass, fc_folder_receipts.path, visit_pending);
     fc_erasure_each_file(pass, fc_folder_contacts.path, visit_pending);
-    fc_contacts_prune(&pass->cli->home, NULL);
+    fc_contacts_prune(&pass->cli->home, nullptr);
     fc_erasure_each_file(pass, "", visit_home);
 }

@@ -40,7 +40,7 @@ static enum fc_err lock_source(const struct fc_home *home, const char *name, int
 
 static bool is_empty(const struct fc_home *home, const char *folder)
 {
-    struct fc_directory files = {0};
+    struct fc_directory files = {};
     char *path = fc_home_path(home, folder);
     bool empty = path && fc_directory_list_if_any(path, "*", &files) == FC_OK && files.count == 0;
     fc_directory_finish(&files);
@@ -52,7 +52,7 @@ static bool is_empty(const struct fc_home *home, const char *folder)
 static bool is_temporary_file(const char *name)
 {
     static const char *const written[] = {"report.json", "state.json", "seen.ndjson", "offers",
-                                          "keys",        "published",  "ledger",      NULL};
+                                          "keys",        "published",  "ledger",      nullptr};
     return fc_span_is_one_of(fc_span(name, fc_erasure_temporary_stem_len(name)), written);
 }
 

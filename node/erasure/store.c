@@ -13,7 +13,7 @@ static enum fc_err scrub(struct fc_client *client)
 {
     uint64_t ticket = 0;
     for (;;) {
-        struct fc_buf arguments = {0};
+        struct fc_buf arguments = {};
         struct fc_unpack in;
         fc_pack_array(&arguments, 1);
         fc_pack_uint(&arguments, ticket);

@@ -62,7 +62,7 @@ static void apply_terms(struct fc_certificate *certificate, const struct fc_ledg
     certificate->g = fc_ledger_last_g(ledger, &certificate->participant) + 1;
     if (fc_ledger_participant(ledger, &certificate->participant, &before) != FC_OK ||
         !before.certificate) {
-        set_quotas(certificate, terms, &charter->charter, NULL);
+        set_quotas(certificate, terms, &charter->charter, nullptr);
         return;
     }
 
@@ -125,10 +125,10 @@ static enum fc_exit check_owner(struct fc_cli *cli, const char *from,
 static enum fc_exit write_certificate(struct fc_cli *cli, const struct fc_certificate *certificate,
                                       struct fc_buf *out)
 {
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     enum fc_err err = fc_certificate_body(certificate, &body);
     if (err == FC_OK)
-        err = fc_record_write(FC_RECORD_CERTIFICATE, fc_buf_span(&body), NULL, 0, out);
+        err = fc_record_write(FC_RECORD_CERTIFICATE, fc_buf_span(&body), nullptr, 0, out);
     fc_buf_finish(&body);
     if (err == FC_OK)
         return FC_EXIT_OK;
@@ -262,7 +262,7 @@ enum fc_exit fc_admission_first(struct fc_cli *cli, const struct fc_record *appl
         status = fc_cli_fail(cli, err, "cannot create the certificate");
     } else {
         apply_charter(&request->wanted, &charter->hash, parsed_charter, &terms);
-        set_quotas(&request->wanted, &terms, parsed_charter, NULL);
+        set_quotas(&request->wanted, &terms, parsed_charter, nullptr);
         status = write_certificate(cli, &request->wanted, out);
     }
     free(request);

@@ -33,7 +33,7 @@ enum fc_exit fc_applicant_check(struct fc_cli *cli, const struct fc_applicant *a
  * which a recovery may have replaced. */
 static void set_participant_id(const struct fc_applicant *applicant, struct fc_certificate *wanted)
 {
-    const struct fc_ledger *ledger = applicant->renewed ? NULL : applicant->ledger;
+    const struct fc_ledger *ledger = applicant->renewed ? nullptr : applicant->ledger;
     struct fc_hash id_of_keys = fc_participant_id(&wanted->feed_key, &wanted->recovery_key);
     wanted->participant = applicant->renewed ? *applicant->renewed : id_of_keys;
     wanted->incarnation = 1;
@@ -59,12 +59,12 @@ static enum fc_exit check_unique(struct fc_cli *cli, const struct fc_ledger *led
                                  const struct fc_certificate *wanted)
 {
     struct fc_participant owner;
-    const char *what = NULL, *remedy = NULL;
+    const char *what = nullptr, *remedy = nullptr;
     if (fc_identity_by_keys(ledger, &wanted->feed_key, &wanted->recovery_key, &owner) &&
         !fc_hash_eq(&owner.id, &wanted->participant)) {
         what = "feed key";
         remedy = "to renew, specify its recovery key with --recovery FILE";
-    } else if (fc_identity_by_node(ledger, NULL, &wanted->node_key, &owner) &&
+    } else if (fc_identity_by_node(ledger, nullptr, &wanted->node_key, &owner) &&
                !fc_hash_eq(&owner.id, &wanted->participant)) {
         what = "node";
         remedy = "renew on the node that has its feed key; for a hosted participant, use fedcat "
@@ -103,9 +103,9 @@ static enum fc_exit check_recovery_key(struct fc_cli *cli, const char *name)
 enum fc_exit fc_application_make(struct fc_cli *cli, const struct fc_applicant *applicant,
                                  struct fc_buf *record, struct fc_hash *participant)
 {
-    struct fc_application application = {0};
+    struct fc_application application = {};
     struct fc_certificate *wanted = &application.wanted;
-    struct fc_keyfile feed = {0}, recovery = {0};
+    struct fc_keyfile feed = {}, recovery = {};
     enum fc_exit status = fc_governance_key(cli, "feed", applicant->feed, &feed);
     if (status == FC_EXIT_OK)
         status = check_recovery_key(cli, applicant->recovery);

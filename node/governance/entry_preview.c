@@ -44,7 +44,7 @@ static enum fc_err print_key(void *ctx, const struct fc_message_entry *entry)
 static void print_document(struct fc_client *client, const struct fc_takedown *takedown,
                            bool is_section, FILE *out)
 {
-    struct fc_buf content = {0};
+    struct fc_buf content = {};
     enum fc_err err;
     if (is_section)
         err = fc_client_section(client, &takedown->commitment, &content);
@@ -109,10 +109,10 @@ static void print_preview(struct fc_client *client, const struct fc_takedown *ta
  * so that a failure does not set the command's exit status. */
 static struct fc_client *open_client(struct fc_cli *cli_copy)
 {
-    struct fc_client *client = NULL;
+    struct fc_client *client = nullptr;
     if (fc_home_has(&cli_copy->home, "store/data.mdb") &&
         fc_client_open(cli_copy, &client) != FC_OK)
-        client = NULL;
+        client = nullptr;
     return client;
 }
 
@@ -155,7 +155,7 @@ static enum fc_err put_key(void *ctx, const struct fc_message_entry *entry)
 /* Writes the whole comparison, where other sections have the start of their data. */
 static void put_list_changes(const struct fc_member_section_proposal *list, struct fc_json *json)
 {
-    char *text = NULL;
+    char *text = nullptr;
     size_t len = 0;
     FILE *stream = open_memstream(&text, &len);
     const bool is_readable = stream && fc_member_section_proposal_print(list, stream);
@@ -173,7 +173,7 @@ void fc_entry_preview_json(const struct fc_cli *cli, const struct fc_record *rec
     struct fc_takedown takedown;
     struct fc_rule rule;
     struct fc_cli cli_copy = *cli;
-    struct fc_buf content = {0};
+    struct fc_buf content = {};
     if (record->type != FC_RECORD_TAKEDOWN || fc_takedown_parse(record, &takedown) != FC_OK)
         return;
     fc_rule_shown(&takedown, &rule);

@@ -41,7 +41,7 @@ struct reader {
 void fc_hosted_finish(struct fc_hosted_list *list)
 {
     free(list->items);
-    *list = (struct fc_hosted_list){0};
+    *list = (struct fc_hosted_list){};
 }
 
 /* Reports an error with its position: "table.csv: row 4, column B (country): ..." */
@@ -129,7 +129,7 @@ static const char *cell_text(const struct reader *reader, size_t row, size_t col
     const struct fc_cell *cell = fc_workbook_cell(reader->table, row, reader->columns[column]);
     const bool has_value = cell && cell->kind != FC_CELL_ERROR && cell->kind != FC_CELL_UNCLEAR;
     const char *text = has_value ? fc_workbook_text(reader->table, cell->text) : "";
-    const char *country = column == COUNTRY_COLUMN ? fc_country_find(fc_span_str(text)) : NULL;
+    const char *country = column == COUNTRY_COLUMN ? fc_country_find(fc_span_str(text)) : nullptr;
     if (column == URL_COLUMN && cell && cell->link && !strchr(text, ':'))
         return fc_workbook_text(reader->table, cell->link);
     return country ? country : text;
@@ -170,7 +170,7 @@ static bool check_duplicate_row(struct reader *reader, const struct fc_hosted *i
         snprintf(text, sizeof text, "duplicate of row %zu", (*first)->row);
         report_error(reader, item, URL_COLUMN, text);
     }
-    return first != NULL;
+    return first != nullptr;
 }
 
 static int by_feed_key(const void *a, const void *b)
@@ -218,7 +218,7 @@ static bool index_members(struct reader *reader)
         if (by_recovery_key(*same, member) != 0)
             (*same)->shares_url = true;
     }
-    return reader->members != NULL;
+    return reader->members != nullptr;
 }
 
 static void free_nothing(void *item)
@@ -280,7 +280,7 @@ enum fc_exit fc_hosted_read(struct fc_cli *cli, const char *path, const struct f
                             const struct fc_ledger *ledger, struct fc_hosted_list *list)
 {
     struct reader reader = {.cli = cli, .path = path, .table = table, .ledger = ledger};
-    *list = (struct fc_hosted_list){0};
+    *list = (struct fc_hosted_list){};
     enum fc_exit status = find_columns(&reader);
     if (status != FC_EXIT_OK)
         return status;

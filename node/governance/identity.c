@@ -16,7 +16,7 @@ struct fc_key fc_identity_key(const struct fc_home *home, const char *kind, cons
 bool fc_identity_has_key(const struct fc_home *home, const char *kind, const char *name)
 {
     struct stat info;
-    char *path = NULL;
+    char *path = nullptr;
     bool exists = fc_home_key_path(home, kind, name, &path) == FC_OK && lstat(path, &info) == 0;
     free(path);
     return exists;

@@ -66,7 +66,7 @@ static uint32_t each_change(const struct proposal *proposal, change_visitor *eac
     }
     for (uint32_t i = 0; i < proposal->before.count; i++)
         if (!fc_issuers_find(&proposal->after, proposal->before.items[i].id))
-            each(ctx, &proposal->before.items[i], NULL);
+            each(ctx, &proposal->before.items[i], nullptr);
     return unchanged;
 }
 
@@ -87,7 +87,7 @@ static void print_change(void *out, const struct fc_issuer *before, const struct
         fc_issuer_print(after, before, indent, out);
     } else {
         fputs("    removes ", out);
-        fc_issuer_print(before, NULL, indent, out);
+        fc_issuer_print(before, nullptr, indent, out);
     }
 }
 
@@ -111,7 +111,7 @@ void fc_issuers_proposal_print(struct fc_cli *cli, struct fc_client *client,
 
 static void change_json(void *json, const struct fc_issuer *before, const struct fc_issuer *after)
 {
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     if (after) {
         fc_json_text(json, "change", before ? "replaced" : "added");
         fc_issuer_json(after, json);
@@ -129,7 +129,7 @@ static void change_json(void *json, const struct fc_issuer *before, const struct
 
 static void warning_json(void *json, struct fc_span sentence)
 {
-    fc_json_span(json, NULL, sentence);
+    fc_json_span(json, nullptr, sentence);
 }
 
 /* Uses the same state names as the preview of a rule set. */
@@ -147,7 +147,7 @@ void fc_issuers_proposal_json(struct fc_cli *cli, struct fc_client *client,
     const bool ready = load_proposal(cli, client, hash, &proposal);
     fc_json_object(json, "issuers");
     fc_json_text(json, "state", state_name(proposal.after.state));
-    fc_json_text(json, "problem", ready ? NULL : proposal.error.text);
+    fc_json_text(json, "problem", ready ? nullptr : proposal.error.text);
     fc_json_array(json, "changes");
     uint32_t unchanged = 0;
     if (ready)

@@ -27,7 +27,7 @@ static enum fc_err add_file_records(struct fc_ledger *ledger, const struct fc_re
     while (made_progress) {
         made_progress = false;
         for (size_t i = 0; i < file->count; i++) {
-            struct fc_ledger_change change = {0};
+            struct fc_ledger_change change = {};
             const struct fc_record *record = &file->records[i];
             if (accepted[i] || record->type == FC_RECORD_HEAD ||
                 record->type == FC_RECORD_APPLICATION)
@@ -68,13 +68,13 @@ enum fc_err fc_governance_load(const struct fc_record_file *file, struct fc_ledg
  * among them. */
 static enum fc_err add_chain(struct fc_client *client, struct fc_ledger *ledger)
 {
-    struct fc_buf charter = {0};
+    struct fc_buf charter = {};
     enum fc_err err = FC_OK;
     for (uint64_t version = 1; err == FC_OK; version++) {
         struct fc_record record;
-        struct fc_ledger_change change = {0};
+        struct fc_ledger_change change = {};
         fc_buf_clear(&charter);
-        err = fc_client_charter(client, version, &charter, NULL);
+        err = fc_client_charter(client, version, &charter, nullptr);
         if (err == FC_OK)
             err = fc_record_parse(fc_buf_span(&charter), &record);
         if (err == FC_OK)
@@ -111,14 +111,14 @@ enum fc_err fc_governance_follow(struct fc_ledger *ledger, const struct fc_recor
  * and its ancestors. */
 static enum fc_err follow_pins(struct fc_client *client, struct fc_ledger *ledger)
 {
-    struct fc_buf charter = {0};
+    struct fc_buf charter = {};
     struct fc_record record;
     /* Version 0 asks for the charter in force. */
-    enum fc_err err = fc_client_charter(client, 0, &charter, NULL);
+    enum fc_err err = fc_client_charter(client, 0, &charter, nullptr);
     if (err == FC_OK)
         err = fc_record_parse(fc_buf_span(&charter), &record);
     if (err == FC_OK)
-        err = fc_governance_follow(ledger, &(struct fc_record_file){0}, &record.hash);
+        err = fc_governance_follow(ledger, &(struct fc_record_file){}, &record.hash);
     fc_buf_finish(&charter);
     return err == FC_E_MISSING ? FC_OK : err;
 }
@@ -133,7 +133,7 @@ struct download {
 static enum fc_err add_record(void *ctx, uint64_t index, const struct fc_record *record)
 {
     struct download *download = ctx;
-    struct fc_ledger_change change = {0};
+    struct fc_ledger_change change = {};
     download->last_index = index;
     if (record->type == FC_RECORD_HEAD)
         return FC_OK;
@@ -182,7 +182,7 @@ static enum fc_err add_records(struct fc_client *client, enum fc_ledger_scope sc
 {
     enum fc_err err = FC_OK;
     for (bool more = true; more && err == FC_OK;) {
-        struct fc_buf arguments = {0};
+        struct fc_buf arguments = {};
         struct fc_unpack in;
         fc_pack_array(&arguments, 3);
         fc_pack_uint(&arguments, download->last_index);
@@ -233,10 +233,10 @@ static enum fc_err fill_from_node(struct fc_client *client, enum fc_ledger_scope
 enum fc_exit fc_ledger_load_from(struct fc_cli *cli, struct fc_client *client,
                                  enum fc_ledger_scope scope, struct fc_ledger **ledger)
 {
-    struct fc_buf charter = {0};
+    struct fc_buf charter = {};
     struct fc_record first;
-    *ledger = NULL;
-    enum fc_err err = fc_client_charter(client, 1, &charter, NULL);
+    *ledger = nullptr;
+    enum fc_err err = fc_client_charter(client, 1, &charter, nullptr);
     if (err == FC_OK)
         err = fc_record_parse(fc_buf_span(&charter), &first);
     /* The node has verified its records, so this verifier accepts every signature. */
@@ -247,7 +247,7 @@ enum fc_exit fc_ledger_load_from(struct fc_cli *cli, struct fc_client *client,
         err = fill_from_node(client, scope, *ledger);
     if (err != FC_OK) {
         fc_ledger_destroy(*ledger);
-        *ledger = NULL;
+        *ledger = nullptr;
         return fc_client_fail(cli, client, err, "cannot read this node's records");
     }
     fc_ledger_verify_with(*ledger, fc_verifier_plain()); /* for what the caller adds */
@@ -258,12 +258,12 @@ enum fc_exit fc_ledger_load_from(struct fc_cli *cli, struct fc_client *client,
 enum fc_exit fc_ledger_load_of_node(struct fc_cli *cli, bool optional, enum fc_ledger_scope scope,
                                     struct fc_ledger **ledger)
 {
-    struct fc_client *client = NULL;
-    struct fc_buf charter = {0};
+    struct fc_client *client = nullptr;
+    struct fc_buf charter = {};
     if (fc_client_open(cli, &client) != FC_OK)
         return cli->status;
     enum fc_exit status = FC_EXIT_OK;
-    if (!optional || fc_client_charter(client, 1, &charter, NULL) != FC_E_MISSING)
+    if (!optional || fc_client_charter(client, 1, &charter, nullptr) != FC_E_MISSING)
         status = fc_ledger_load_from(cli, client, scope, ledger);
     fc_buf_finish(&charter);
     fc_client_close(client);

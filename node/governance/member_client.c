@@ -52,7 +52,7 @@ enum fc_exit fc_member_open(struct fc_cli *cli, const char *url, struct fc_membe
                                                 .bytes_max = RESPONSE_BYTES_MAX,
                                                 .accept = "*/*",
                                                 .public_redirects = true};
-    *out = NULL;
+    *out = nullptr;
     struct fc_member_client *member = calloc(1, sizeof *member);
     if (!member)
         return fc_cli_fail(cli, FC_E_NOMEM, "%s", url);
@@ -79,9 +79,9 @@ enum fc_exit fc_member_open(struct fc_cli *cli, const char *url, struct fc_membe
 static enum fc_exit report_http_error(const struct fc_member_client *member, const char *path,
                                       unsigned status, const struct fc_buf *body)
 {
-    struct fc_json_value *problem = NULL;
-    enum fc_err err = fc_json_parse(fc_buf_span(body), &problem, NULL);
-    const char *detail = err == FC_OK ? fc_json_get_text(problem, "detail") : NULL;
+    struct fc_json_value *problem = nullptr;
+    enum fc_err err = fc_json_parse(fc_buf_span(body), &problem, nullptr);
+    const char *detail = err == FC_OK ? fc_json_get_text(problem, "detail") : nullptr;
     if (detail)
         fc_cli_warn(member->cli, "%s: %.300s", member->base, detail);
     else
@@ -103,16 +103,16 @@ struct response {
 static enum fc_exit ask(struct fc_member_client *member, const char *path,
                         const struct fc_span *body, struct fc_buf *out, struct response *response)
 {
-    char *url = NULL;
-    struct fc_error error = {0};
+    char *url = nullptr;
+    struct fc_error error = {};
     if (asprintf(&url, "%s%s", member->base, path) < 0)
         return fc_cli_fail(member->cli, FC_E_NOMEM, "%s", member->base);
 
     const struct fc_fetch_request request = {
         .url = url,
         .authorization = (const char *)member->authorization.data,
-        .type = body ? "application/octet-stream" : NULL,
-        .body = body ? *body : fc_span(NULL, 0),
+        .type = body ? "application/octet-stream" : nullptr,
+        .body = body ? *body : fc_span(nullptr, 0),
     };
     const size_t start = out->len;
     enum fc_err err;
@@ -123,7 +123,7 @@ static enum fc_exit ask(struct fc_member_client *member, const char *path,
             response->head.retry_ms == 0 || response->head.retry_ms > RATE_LIMIT_WAIT_MS)
             break;
         out->len = start;
-        poll(NULL, 0, (int)response->head.retry_ms);
+        poll(nullptr, 0, (int)response->head.retry_ms);
     }
     free(url);
     if (err == FC_OK)
@@ -138,7 +138,7 @@ static enum fc_exit ask(struct fc_member_client *member, const char *path,
 static enum fc_exit send_request(struct fc_member_client *member, const char *path,
                                  const struct fc_span *body, struct fc_buf *out)
 {
-    struct response response = {0};
+    struct response response = {};
     const enum fc_exit status = ask(member, path, body, out, &response);
     if (status != FC_EXIT_OK)
         return status;
@@ -155,10 +155,10 @@ static enum fc_exit send_request(struct fc_member_client *member, const char *pa
 static enum fc_exit get_json(struct fc_member_client *member, const char *path,
                              struct fc_json_value **value)
 {
-    struct fc_buf body = {0};
-    *value = NULL;
-    enum fc_exit status = send_request(member, path, NULL, &body);
-    if (status == FC_EXIT_OK && fc_json_parse(fc_buf_span(&body), value, NULL) != FC_OK) {
+    struct fc_buf body = {};
+    *value = nullptr;
+    enum fc_exit status = send_request(member, path, nullptr, &body);
+    if (status == FC_EXIT_OK && fc_json_parse(fc_buf_span(&body), value, nullptr) != FC_OK) {
         fc_cli_warn(member->cli, "%s%s: not a fedcat node", member->base, path);
         status = FC_EXIT_USAGE;
     }
@@ -168,11 +168,11 @@ static enum fc_exit get_json(struct fc_member_client *member, const char *path,
 
 enum fc_exit fc_member_fetch_federation(struct fc_member_client *member, struct fc_bootfile *out)
 {
-    struct fc_json_value *charter = NULL;
-    struct fc_buf record = {0};
+    struct fc_json_value *charter = nullptr;
+    struct fc_buf record = {};
     char path[96] = "/v1/records/";
-    struct fc_error error = {0};
-    *out = (struct fc_bootfile){0};
+    struct fc_error error = {};
+    *out = (struct fc_bootfile){};
     enum fc_exit status = get_json(member, "/v1/charter", &charter);
     if (status == FC_EXIT_OK &&
         fc_json_get_hex32(charter, "federation", out->federation.b) != FC_OK) {
@@ -186,7 +186,7 @@ enum fc_exit fc_member_fetch_federation(struct fc_member_client *member, struct 
     struct fc_hash claimed_id = out->federation;
     fc_hex(claimed_id.b, 32, path + strlen(path));
     if (status == FC_EXIT_OK)
-        status = send_request(member, path, NULL, &record);
+        status = send_request(member, path, nullptr, &record);
     if (status == FC_EXIT_OK) {
         enum fc_err err = fc_bootfile_parse(fc_buf_span(&record), out, &error);
         if (err != FC_OK || !fc_hash_eq(&claimed_id, &out->federation)) {
@@ -201,8 +201,8 @@ enum fc_exit fc_member_fetch_federation(struct fc_member_client *member, struct 
 
 enum fc_exit fc_member_fetch_charter(struct fc_member_client *member, struct fc_member_charter *out)
 {
-    struct fc_json_value *response = NULL;
-    *out = (struct fc_member_charter){0};
+    struct fc_json_value *response = nullptr;
+    *out = (struct fc_member_charter){};
     enum fc_exit status = get_json(member, "/v1/charter", &response);
     if (status == FC_EXIT_OK &&
         fc_json_get_hex32(response, "federation", out->federation.b) != FC_OK) {
@@ -232,19 +232,20 @@ enum fc_exit fc_member_fetch_feed(struct fc_member_client *member,
                                   const struct fc_hash *participant, struct fc_member_feed *out)
 {
     char path[128];
-    struct fc_buf body = {0};
-    struct fc_json_value *json = NULL;
-    struct response response = {0};
-    *out = (struct fc_member_feed){0};
+    struct fc_buf body = {};
+    struct fc_json_value *json = nullptr;
+    struct response response = {};
+    *out = (struct fc_member_feed){};
     (void)snprintf(path, sizeof path, "/v1/participants/%s", fc_hex_of(participant));
-    enum fc_exit status = ask(member, path, NULL, &body, &response);
+    enum fc_exit status = ask(member, path, nullptr, &body, &response);
     if (status != FC_EXIT_OK || response.status == 404) {
         fc_buf_finish(&body);
         return status;
     }
     if (response.status != 200) {
         status = report_http_error(member, path, response.status, &body);
-    } else if (fc_json_parse(fc_buf_span(&body), &json, NULL) != FC_OK || !read_feed(json, out)) {
+    } else if (fc_json_parse(fc_buf_span(&body), &json, nullptr) != FC_OK ||
+               !read_feed(json, out)) {
         fc_cli_warn(member->cli, "%s%s: not a fedcat node", member->base, path);
         status = FC_EXIT_USAGE;
     }
@@ -260,7 +261,7 @@ enum fc_exit fc_member_fetch_head_proof(struct fc_member_client *member,
     char path[160];
     (void)snprintf(path, sizeof path, "/v1/participants/%s/proof?key=urn:fedcat:none",
                    fc_hex_of(participant));
-    return send_request(member, path, NULL, out);
+    return send_request(member, path, nullptr, out);
 }
 
 /* Fetches the charter with this hash, inserts it at the start of `chain`, and sets `*hash` to its
@@ -269,11 +270,11 @@ static bool prepend_charter(struct fc_member_client *member, struct fc_hash *has
                             struct fc_buf *chain)
 {
     char path[96] = "/v1/records/";
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     struct fc_record record;
     struct fc_charter charter;
     fc_hex(hash->b, 32, path + strlen(path));
-    const bool valid = send_request(member, path, NULL, &bytes) == FC_EXIT_OK &&
+    const bool valid = send_request(member, path, nullptr, &bytes) == FC_EXIT_OK &&
                        fc_record_parse(fc_buf_span(&bytes), &record) == FC_OK &&
                        record.type == FC_RECORD_CHARTER && fc_hash_eq(&record.hash, hash) &&
                        fc_charter_parse(&record, &charter) == FC_OK;
@@ -329,7 +330,7 @@ enum fc_exit fc_member_fetch_nodes(struct fc_member_client *member, const struct
     const char *const paths[] = {after, "/v1/nodes"};
     enum fc_exit status = FC_EXIT_OK;
     for (size_t i = 0; i < 2 && status == FC_EXIT_OK && out->node_count < NODES_WANTED; i++) {
-        struct fc_json_value *page = NULL;
+        struct fc_json_value *page = nullptr;
         status = get_json(member, paths[i], &page);
         add_nodes(page, out);
         fc_json_free(page);
@@ -351,7 +352,7 @@ static enum fc_exit append_record(struct fc_member_client *member,
     const char *bytes = fc_json_get_text(fc_json_get(change, "as_signed"), "record");
     char path[96] = "/v1/records/";
     uint8_t hash[32];
-    struct fc_buf record = {0};
+    struct fc_buf record = {};
     /* Skip heads, and checkpoints that would each need a request of their own. */
     if (type && (strcmp(type, "head") == 0 || (!bytes && strcmp(type, "checkpoint") == 0)))
         return FC_EXIT_OK;
@@ -364,7 +365,7 @@ static enum fc_exit append_record(struct fc_member_client *member,
     enum fc_exit status = FC_EXIT_OK;
     if (err == FC_OK && !bytes) {
         fc_hex(hash, 32, path + strlen(path));
-        status = send_request(member, path, NULL, &record);
+        status = send_request(member, path, nullptr, &record);
     }
     fc_buf_append(out, record.data, record.len);
     fc_buf_finish(&record);
@@ -377,7 +378,7 @@ static enum fc_exit append_record(struct fc_member_client *member,
 
 static enum fc_exit use_token(struct fc_member_client *member, const char *token_file)
 {
-    struct fc_buf token = {0};
+    struct fc_buf token = {};
     struct fc_error error;
     if (!fc_url_is_secure(member->base)) {
         fc_cli_warn(member->cli, "%s: a token is sent only over HTTPS", member->base);
@@ -403,7 +404,7 @@ static enum fc_exit read_records(struct fc_member_client *member, struct fc_buf 
 {
     char path[128] = "/v1/changes?signed=1&limit=1000";
     for (int pages = 0; pages < LOG_PAGES_MAX; pages++) {
-        struct fc_json_value *page = NULL;
+        struct fc_json_value *page = nullptr;
         enum fc_exit status = get_json(member, path, &page);
         const struct fc_json_value *changes = fc_json_get(page, "changes");
         for (size_t i = 0; i < fc_json_count(changes) && status == FC_EXIT_OK; i++)
@@ -440,7 +441,7 @@ enum fc_exit fc_member_fetch_records(struct fc_member_client *member, const char
 static enum fc_exit post_record(struct fc_member_client *member, const char *path,
                                 struct fc_span record)
 {
-    struct fc_buf response = {0};
+    struct fc_buf response = {};
     enum fc_exit status = send_request(member, path, &record, &response);
     fc_buf_finish(&response);
     return status;

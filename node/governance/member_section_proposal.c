@@ -5,7 +5,7 @@
 bool fc_member_section_proposal_print(const struct fc_member_section_proposal *proposal, FILE *out)
 {
     struct fc_member_section before = {.kind = proposal->kind}, after = {.kind = proposal->kind};
-    struct fc_ledger *ledger = NULL;
+    struct fc_ledger *ledger = nullptr;
     const bool is_readable =
         fc_member_section_fetch(&after, proposal->client, proposal->manifest) &&
         fc_governance_from(proposal->cli, proposal->client, &ledger) == FC_EXIT_OK;

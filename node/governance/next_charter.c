@@ -46,7 +46,7 @@ bool fc_next_charter_read(const struct fc_record *record, struct fc_span records
 
 bool fc_next_charter_complete(const struct fc_record *record, const struct fc_ledger *ledger)
 {
-    struct fc_signature_tally tally = fc_tally_of(record, ledger, NULL);
+    struct fc_signature_tally tally = fc_tally_of(record, ledger, nullptr);
     return fc_tally_complete(&tally);
 }
 
@@ -59,14 +59,14 @@ char *fc_drafts_path(const struct fc_cli *cli, const char *key)
 
 char *fc_beside_key_path(const struct fc_cli *cli, const char *key, const char *suffix)
 {
-    char *in_home = NULL, *path = NULL;
+    char *in_home = nullptr, *path = nullptr;
     if (!fc_governance_is_file(key) &&
         fc_home_key_path(&cli->home, "governor", key, &in_home) != FC_OK)
-        return NULL;
+        return nullptr;
     const char *key_path = in_home ? in_home : key;
-    char *real = realpath(key_path, NULL); /* one file for all links to a key */
+    char *real = realpath(key_path, nullptr); /* one file for all links to a key */
     if (asprintf(&path, "%s.%s", real ? real : key_path, suffix) < 0)
-        path = NULL;
+        path = nullptr;
     free(real);
     free(in_home);
     return path;
@@ -78,7 +78,7 @@ static enum fc_err read_drafts(const char *path, struct fc_record_file *out)
 {
     enum fc_err err = path ? fc_record_file_read(path, out) : FC_E_NOMEM;
     if (err != FC_OK)
-        *out = (struct fc_record_file){0};
+        *out = (struct fc_record_file){};
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
@@ -99,7 +99,7 @@ static void append_draft(struct fc_buf *bytes, struct fc_span carry, const struc
 enum fc_err fc_drafts_add(const char *path, const struct fc_next_charter *draft, bool complete)
 {
     struct fc_record_file file;
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     const struct fc_record *best_copy = draft->record;
     struct fc_span carry = draft->carry;
     /* The file's other drafts for this federation are kept only if they have at least this version.
@@ -146,7 +146,7 @@ static bool has_draft(const struct fc_record_file *file, const struct fc_record 
 
 enum fc_err fc_drafts_copy(const struct fc_cli *cli, const char *from, const char *to)
 {
-    struct fc_record_file original, copy = {0};
+    struct fc_record_file original, copy = {};
     char *source = fc_drafts_path(cli, from), *target = fc_drafts_path(cli, to);
     enum fc_err err = read_drafts(source, &original);
     if (err == FC_OK)

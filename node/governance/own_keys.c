@@ -8,7 +8,7 @@
 static enum fc_exit add_key(struct fc_cli *cli, struct fc_own_keys *own, const char *name,
                             const struct fc_charter *charter)
 {
-    char *in_home = NULL;
+    char *in_home = nullptr;
     struct fc_keyfile key;
     bool is_file = fc_governance_is_file(name);
     enum fc_exit status = FC_EXIT_OK;
@@ -39,7 +39,7 @@ enum fc_exit fc_own_keys_find(struct fc_cli *cli, const char *const *names, uint
     enum fc_exit status = FC_EXIT_OK;
     *out = (struct fc_own_keys){.choice = count > 0 ? FC_KEY_BY_OPTION : FC_KEY_BY_DEFAULT};
     for (uint32_t i = 0; i < count && status == FC_EXIT_OK; i++)
-        status = add_key(cli, out, names[i], NULL);
+        status = add_key(cli, out, names[i], nullptr);
     if (count > 0)
         return status;
 

@@ -12,7 +12,7 @@ static const char remedy[] = "get the current records with fedcat records URL";
 
 const struct fc_held *fc_records_newest_checkpoint(const struct fc_ledger *ledger)
 {
-    const struct fc_held *newest = NULL;
+    const struct fc_held *newest = nullptr;
     /* Ignore checkpoints from more than an hour in the future: their node's clock is wrong. */
     uint64_t latest_ms = fc_clock_wall_ms() + 3600 * 1000;
     for (size_t i = 0; i < fc_ledger_checkpoint_count(ledger); i++) {
@@ -62,23 +62,23 @@ static const char *missing_reference(const struct fc_ledger *ledger, enum fc_rec
         struct fc_rule rule;
         if (type == FC_RECORD_TAKEDOWN && fc_rule_read(body->takedown.reason, &rule) &&
             rule.kind == FC_RULE_SECTION)
-            return NULL;
+            return nullptr;
         if (fc_ledger_participant(ledger, &body->governed.participant, &known) != FC_OK)
             return "participant";
     }
-    return NULL;
+    return nullptr;
 }
 
 bool fc_records_warn_behind(const struct fc_cli *cli, const char *path,
                             const struct fc_ledger *ledger, const struct fc_record *record)
 {
     union fc_record_any *body = calloc(1, sizeof *body);
-    const char *missing = NULL;
+    const char *missing = nullptr;
     if (body && fc_record_read_body(record, body) == FC_OK)
         missing = missing_reference(ledger, record->type, body);
     free(body);
     if (missing)
         fc_cli_warn(cli, "warning: %s is out of date: it lacks the %s that a %s refers to; %s",
                     path, missing, fc_record_type_name(record->type), remedy);
-    return missing != NULL;
+    return missing != nullptr;
 }

@@ -25,7 +25,8 @@ static void print_decision(const struct fc_record *record, const struct fc_ledge
 static enum fc_err count_omissions(const struct fc_rotation_guard *guard,
                                    const struct fc_next_charter *draft, bool print, size_t *count)
 {
-    const struct fc_held *charter = guard->ledger ? fc_ledger_charter(guard->ledger, NULL) : NULL;
+    const struct fc_held *charter =
+        guard->ledger ? fc_ledger_charter(guard->ledger, nullptr) : nullptr;
     struct fc_decisions omitted;
     struct fc_unpack in;
     *count = 0;
@@ -80,7 +81,7 @@ static enum fc_exit check_rival(struct fc_cli *cli, const struct fc_rotation_gua
                                 const struct fc_next_charter *draft)
 {
     const struct fc_held *other =
-        guard->ledger ? fc_ledger_successor(guard->ledger, &draft->charter.previous) : NULL;
+        guard->ledger ? fc_ledger_successor(guard->ledger, &draft->charter.previous) : nullptr;
     if (!other || guard->allow_rival || fc_ledger_find(guard->ledger, &draft->record->hash))
         return FC_EXIT_OK;
     fc_cli_warn(cli,
@@ -162,12 +163,12 @@ static enum fc_exit check_with_node(struct fc_cli *cli, const struct fc_rotation
                                     const struct fc_next_charter *draft)
 {
     struct fc_rotation_guard with_node = *guard;
-    struct fc_ledger *ledger = NULL;
+    struct fc_ledger *ledger = nullptr;
     if (guard->ledger && !guard->from_file)
         return FC_EXIT_OK;
 
     if (guard->from_file)
-        fc_governance_try(cli, NULL, &ledger); /* loads the node's ledger, or leaves it NULL */
+        fc_governance_try(cli, nullptr, &ledger); /* loads the node's ledger, or leaves it NULL */
     with_node.ledger = ledger;
     with_node.from_file = false;
     enum fc_exit status = FC_EXIT_OK;
@@ -249,7 +250,7 @@ static enum fc_exit check_remembered(struct fc_cli *cli, const struct fc_rotatio
                                      const struct fc_key *key, bool use_key_file)
 {
     struct fc_record_file file;
-    char *path = fc_drafts_path(cli, use_key_file ? name : NULL);
+    char *path = fc_drafts_path(cli, use_key_file ? name : nullptr);
     enum fc_exit status = fc_drafts_read(cli, path, &file);
     bool none_signed_yet = true;
     /* Go from the newest draft to the oldest. A key has signed all drafts in its own file, but not
@@ -264,8 +265,8 @@ static enum fc_exit check_remembered(struct fc_cli *cli, const struct fc_rotatio
         if (is_latest_signed)
             none_signed_yet = false;
         if (!fc_hash_eq(&old.record->hash, &draft->record->hash))
-            status =
-                check_earlier_draft(cli, guard, draft, &old, is_latest_signed ? name : NULL, path);
+            status = check_earlier_draft(cli, guard, draft, &old, is_latest_signed ? name : nullptr,
+                                         path);
     }
     fc_record_file_finish(&file);
     free(path);
@@ -278,7 +279,7 @@ static enum fc_exit remember_draft(struct fc_cli *cli, const struct fc_signing *
                                    const struct fc_next_charter *draft,
                                    const struct fc_ledger *ledger)
 {
-    char *path = fc_drafts_path(cli, NULL);
+    char *path = fc_drafts_path(cli, nullptr);
     bool complete = fc_next_charter_complete(draft->record, ledger);
     bool in_home = fc_drafts_add(path, draft, complete) == FC_OK;
     enum fc_exit status = FC_EXIT_OK;
@@ -316,7 +317,7 @@ static enum fc_exit check_signed_decisions(struct fc_cli *cli,
                                            const struct fc_signing *signing,
                                            const struct fc_next_charter *draft)
 {
-    struct fc_buf complete = {0}, partial = {0};
+    struct fc_buf complete = {}, partial = {};
     if (!guard->ledger || fc_next_charter_complete(draft->record, guard->ledger))
         return FC_EXIT_OK;
 
@@ -366,10 +367,10 @@ enum fc_exit fc_rotation_check_merged(struct fc_cli *cli, const struct fc_rotati
         status = check_with_node(cli, guard, &unsigned_draft);
     /* No key is signing, so only the home's drafts file is checked and updated. */
     if (status == FC_EXIT_OK)
-        status = check_remembered(cli, guard, draft, NULL, NULL, false);
+        status = check_remembered(cli, guard, draft, nullptr, nullptr, false);
     if (status != FC_EXIT_OK)
         return status;
-    return remember_draft(cli, &(struct fc_signing){0}, draft, guard->ledger);
+    return remember_draft(cli, &(struct fc_signing){}, draft, guard->ledger);
 }
 
 enum fc_exit fc_rotation_sign(struct fc_cli *cli, const struct fc_rotation_guard *guard,
@@ -454,7 +455,7 @@ static bool has_pending_successor(struct fc_cli *cli, const char *key,
     (void)fc_drafts_read(cli, path, &file); /* a failure is printed, and leaves `file` empty */
     for (size_t i = 0; i < file.count && !pending; i++) {
         struct fc_next_charter draft;
-        pending = fc_next_charter_read(&file.records[i], (struct fc_span){0}, &draft) &&
+        pending = fc_next_charter_read(&file.records[i], (struct fc_span){}, &draft) &&
                   fc_hash_eq(&draft.charter.previous, charter);
     }
     fc_record_file_finish(&file);
@@ -466,11 +467,11 @@ void fc_rotation_warn_pending(struct fc_cli *cli, const struct fc_ledger *ledger
                               const struct fc_signing *signing, const struct fc_record *decision)
 {
     bool disputed = false;
-    const struct fc_held *held = ledger ? fc_ledger_charter(ledger, &disputed) : NULL;
+    const struct fc_held *held = ledger ? fc_ledger_charter(ledger, &disputed) : nullptr;
     if (!held || disputed || fc_ledger_charter_of(ledger, decision) != held)
         return;
 
-    bool pending = has_pending_successor(cli, NULL, &held->record.hash);
+    bool pending = has_pending_successor(cli, nullptr, &held->record.hash);
     for (uint32_t i = 0; i < signing->count && !pending; i++)
         pending = has_pending_successor(cli, signing->names[i], &held->record.hash);
     if (pending)

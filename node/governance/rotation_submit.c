@@ -10,7 +10,7 @@
  * node decides when the record is submitted. */
 static enum fc_err add_record(struct fc_ledger *ledger, const struct fc_record *record)
 {
-    struct fc_ledger_change change = {0};
+    struct fc_ledger_change change = {};
     enum fc_err err = fc_ledger_add(ledger, record, &change);
     fc_buf_finish(&change.evidence);
     return err == FC_E_NOMEM ? err : FC_OK;
@@ -47,7 +47,7 @@ static enum fc_exit check_charters(struct fc_cli *cli, const struct fc_record_fi
 static enum fc_exit report_ineffective(struct fc_cli *cli, const struct fc_record_file *file,
                                        const struct fc_ledger *ledger, enum fc_submitted *results)
 {
-    const struct fc_held *charter = fc_ledger_charter(ledger, NULL);
+    const struct fc_held *charter = fc_ledger_charter(ledger, nullptr);
     enum fc_exit status = FC_EXIT_OK;
     for (size_t i = 0; i < file->count && charter; i++) {
         const struct fc_record *record = &file->records[i];
@@ -84,8 +84,8 @@ static enum fc_exit report_ineffective(struct fc_cli *cli, const struct fc_recor
 enum fc_exit fc_rotation_submit(struct fc_cli *cli, struct fc_span records, bool allow_rival,
                                 enum fc_submitted *results)
 {
-    struct fc_record_file file = {0};
-    struct fc_ledger *ledger = NULL;
+    struct fc_record_file file = {};
+    struct fc_ledger *ledger = nullptr;
     fc_buf_append(&file.bytes, records.data, records.len);
     enum fc_err err = fc_buf_check(&file.bytes);
     if (err == FC_OK)

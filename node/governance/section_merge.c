@@ -59,10 +59,10 @@ static enum fc_err list_item(struct items *items, const struct version *version,
 
 static enum fc_err read_issuers(struct fc_span data, struct version *version, struct items *out)
 {
-    enum fc_err err = fc_issuers_parse(data, &version->issuers, NULL);
+    enum fc_err err = fc_issuers_parse(data, &version->issuers, nullptr);
     for (uint32_t i = 0; i < version->issuers.count && err == FC_OK; i++) {
         const struct fc_issuer *issuer = &version->issuers.items[i];
-        struct fc_buf value = {0};
+        struct fc_buf value = {};
         (void)fc_issuers_write(issuer, 1, &value);
         err = list_item(out, version, fc_sha256(fc_span_str(issuer->id)), &value);
     }
@@ -96,7 +96,7 @@ static enum fc_err read_members(struct fc_span data, struct version *version, st
         const struct fc_hash *member = fc_member_section_participant(section, i);
         const struct fc_hash key = fc_hash2("fedcat.merge.1", fc_span(member->b, sizeof member->b),
                                             fc_span_str(register_key));
-        struct fc_buf value = {0};
+        struct fc_buf value = {};
         fc_member_section_write_item(section, i, &value);
         err = list_item(out, version, key, &value);
     }
@@ -119,7 +119,7 @@ static enum fc_err read_files(struct fc_span data, struct version *version, stru
     enum fc_err err = fc_ruleset_decode(data, &version->files);
     for (uint32_t i = 0; i < version->files.count && err == FC_OK; i++) {
         const struct fc_ruleset_files alone = {.items = &version->files.items[i], .count = 1};
-        struct fc_buf value = {0};
+        struct fc_buf value = {};
         err = fc_ruleset_encode(&alone, &value);
         if (err == FC_OK)
             err = list_item(out, version, fc_sha256(alone.items->name), &value);
@@ -131,7 +131,7 @@ static enum fc_err read_files(struct fc_span data, struct version *version, stru
 static enum fc_err write_files(const char *name, const struct items *items, struct fc_buf *out)
 {
     (void)name;
-    struct fc_ruleset_files files = {0};
+    struct fc_ruleset_files files = {};
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < items->count && err == FC_OK; i++) {
         const struct item *item = &items->list[i];
@@ -155,7 +155,7 @@ static const struct format *format_of(const char *name, enum fc_member_section_k
         return &files;
     if (fc_member_section_named(name, kind))
         return &members;
-    return NULL;
+    return nullptr;
 }
 
 /* -- merging ----------------------------------------------------------------------------------- */
@@ -167,7 +167,7 @@ static const struct item *find(const struct items *items, const struct fc_hash *
     for (size_t i = 0; i < items->count; i++)
         if (fc_hash_eq(&items->list[i].key, key))
             return &items->list[i];
-    return NULL;
+    return nullptr;
 }
 
 /* Either may be NULL, for an item that a version lacks. */
@@ -218,9 +218,9 @@ enum fc_err fc_section_merge(const char *name, const struct fc_section_versions 
 
     const struct fc_span data[VERSIONS] = {
         [BASE] = versions->base, [PROPOSED] = versions->proposed, [IN_FORCE] = versions->in_force};
-    struct version parsed[VERSIONS] = {0};
-    struct items items[VERSIONS] = {0};
-    struct items merged = {0};
+    struct version parsed[VERSIONS] = {};
+    struct items items[VERSIONS] = {};
+    struct items merged = {};
     enum fc_err err = FC_OK;
     *changes = false;
     for (size_t i = 0; i < VERSIONS && err == FC_OK; i++) {

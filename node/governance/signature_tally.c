@@ -23,7 +23,7 @@ static void count_charter(const struct fc_record *record, const struct fc_ledger
         tally->need = charter->quorum;
         tally->after = charter->version > 1;
         const struct fc_held *before =
-            ledger && tally->after ? fc_ledger_find(ledger, &charter->previous) : NULL;
+            ledger && tally->after ? fc_ledger_find(ledger, &charter->previous) : nullptr;
         if (before && before->record.type == FC_RECORD_CHARTER) {
             tally->before_known = true;
             tally->have_before = valid_signatures(record, &before->charter);
@@ -68,7 +68,7 @@ struct fc_signature_tally fc_tally_of(const struct fc_record *record,
 {
     /* Without a charter to check against, all signatures are counted, and `known` stays false. */
     struct fc_signature_tally tally = {.have = record->signature_count};
-    const struct fc_held *held = ledger ? fc_ledger_charter(ledger, NULL) : NULL;
+    const struct fc_held *held = ledger ? fc_ledger_charter(ledger, nullptr) : nullptr;
     if (record->type == FC_RECORD_CHARTER) {
         tally.have = 0;
         count_charter(record, ledger, &tally);
@@ -102,7 +102,7 @@ uint32_t fc_tally_missing(const struct fc_signature_tally *tally)
 uint32_t fc_tally_signers(const struct fc_record *record, const struct fc_ledger *ledger,
                           struct fc_span names[FC_TALLY_SIGNERS_MAX])
 {
-    const struct fc_charter *current = &fc_ledger_charter(ledger, NULL)->charter;
+    const struct fc_charter *current = &fc_ledger_charter(ledger, nullptr)->charter;
     struct fc_charter next;
     uint32_t count = 0;
     for (uint32_t i = 0; i < current->governor_count; i++)

@@ -52,8 +52,8 @@ static enum fc_err split_unique(struct fc_record_file *file)
 static enum fc_err add_to_file(const char *path, const struct fc_key *key,
                                const struct fc_ledger *ledger, struct fc_span records)
 {
-    struct fc_record_file file = {0};
-    struct fc_buf kept = {0};
+    struct fc_record_file file = {};
+    struct fc_buf kept = {};
     enum fc_err err = read_into(path, &file.bytes);
     fc_buf_put(&file.bytes, records);
     if (err == FC_OK)
@@ -61,9 +61,9 @@ static enum fc_err add_to_file(const char *path, const struct fc_key *key,
 
     for (size_t i = 0; i < file.count && err == FC_OK; i++) {
         const struct fc_record *record = &file.records[i];
-        const struct fc_held *charter = ledger ? fc_ledger_charter_of(ledger, record) : NULL;
+        const struct fc_held *charter = ledger ? fc_ledger_charter_of(ledger, record) : nullptr;
         if (fc_record_is_governed(record->type) &&
-            (!charter || charter == fc_ledger_charter(ledger, NULL)) &&
+            (!charter || charter == fc_ledger_charter(ledger, nullptr)) &&
             fc_record_signed_by(record, key))
             fc_buf_put(&kept, record->bytes);
     }
@@ -93,12 +93,12 @@ void fc_signed_decisions_add(struct fc_cli *cli, const struct fc_signing *signin
 enum fc_err fc_signed_decisions_copy(const struct fc_cli *cli, const struct fc_key *key,
                                      const char *from, const char *to)
 {
-    struct fc_buf records = {0};
+    struct fc_buf records = {};
     char *source = fc_beside_key_path(cli, from, "decisions");
     char *target = fc_beside_key_path(cli, to, "decisions");
     enum fc_err err = read_into(source, &records);
     if (err == FC_OK && records.len > 0)
-        err = add_to_file(target, key, NULL, fc_buf_span(&records));
+        err = add_to_file(target, key, nullptr, fc_buf_span(&records));
     free(target);
     free(source);
     fc_buf_finish(&records);
@@ -127,7 +127,7 @@ enum fc_exit fc_signed_decisions_find_omitted(struct fc_cli *cli, const struct f
                                               const struct fc_next_charter *draft,
                                               struct fc_buf *complete, struct fc_buf *partial)
 {
-    struct fc_record_file file = {0};
+    struct fc_record_file file = {};
     enum fc_err err = FC_OK;
     if (on_node)
         err = read_waiting(cli, ledger, &file.bytes);
@@ -155,7 +155,7 @@ enum fc_exit fc_signed_decisions_find_omitted(struct fc_cli *cli, const struct f
             fc_ledger_effect(ledger, record) == FC_DECISION_OVERTAKEN)
             continue; /* it can no longer take effect */
 
-        struct fc_signature_tally tally = fc_tally_of(record, ledger, NULL);
+        struct fc_signature_tally tally = fc_tally_of(record, ledger, nullptr);
         struct fc_buf *out = fc_tally_complete(&tally) ? complete : partial;
         fc_buf_put(out, record->bytes);
         err = fc_buf_check(out);

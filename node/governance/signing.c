@@ -32,7 +32,7 @@ static enum fc_exit check_may_run(const struct fc_cli *cli, const char *path,
 static enum fc_exit open_key(struct fc_cli *cli, const char *name, enum fc_key_choice choice,
                              struct fc_keyfile *key, struct fc_sign_command *command)
 {
-    char *in_home = NULL;
+    char *in_home = nullptr;
     enum fc_exit status = FC_EXIT_OK;
     if (!fc_governance_is_file(name))
         status = fc_cli_key_path(cli, "governor", name, &in_home);
@@ -90,7 +90,7 @@ void fc_signing_close(struct fc_signing *signing)
     free(signing->keys);
     free(signing->commands);
     fc_buf_finish(&signing->decisions);
-    *signing = (struct fc_signing){0};
+    *signing = (struct fc_signing){};
 }
 
 enum fc_exit fc_signing_sign(struct fc_cli *cli, const struct fc_signing *signing, uint32_t index,
@@ -128,7 +128,7 @@ static enum fc_exit add_signature(struct fc_cli *cli, const struct fc_signing *s
 {
     struct fc_signature signature = {.signer = signing->keys[index].public_key};
     struct fc_record record;
-    struct fc_buf signed_record = {0};
+    struct fc_buf signed_record = {};
     char line[FC_RECORD_LINE_BYTES];
     enum fc_err err = fc_record_parse(fc_buf_span(bytes), &record);
     if (err != FC_OK)
@@ -153,7 +153,7 @@ static enum fc_exit add_signature(struct fc_cli *cli, const struct fc_signing *s
 enum fc_exit fc_signing_add(struct fc_cli *cli, const struct fc_signing *signing,
                             const struct fc_record *record, struct fc_buf *out)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     enum fc_exit status = FC_EXIT_OK;
     fc_buf_put(&bytes, record->bytes);
     for (uint32_t i = 0; i < signing->count && status == FC_EXIT_OK; i++)
@@ -169,7 +169,7 @@ enum fc_exit fc_signing_add(struct fc_cli *cli, const struct fc_signing *signing
 void fc_signing_warn(const struct fc_cli *cli, const struct fc_signing *signing,
                      const struct fc_record *record, const struct fc_ledger *ledger)
 {
-    const struct fc_held *held = ledger ? fc_ledger_charter(ledger, NULL) : NULL;
+    const struct fc_held *held = ledger ? fc_ledger_charter(ledger, nullptr) : nullptr;
     struct fc_charter *next = calloc(1, sizeof *next);
     bool is_charter =
         next && record->type == FC_RECORD_CHARTER && fc_charter_parse(record, next) == FC_OK;

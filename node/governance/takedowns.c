@@ -11,12 +11,12 @@ enum fc_err fc_takedowns_write(const struct fc_ledger *ledger, const struct fc_t
                                struct fc_buf *out)
 {
     struct fc_takedown full = *takedown;
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     full.federation = fc_ledger_charter_version(ledger, 1)->record.hash;
-    full.charter = fc_ledger_charter(ledger, NULL)->record.hash;
+    full.charter = fc_ledger_charter(ledger, nullptr)->record.hash;
     enum fc_err err = fc_takedown_body(&full, &body);
     if (err == FC_OK)
-        err = fc_record_write(FC_RECORD_TAKEDOWN, fc_buf_span(&body), NULL, 0, out);
+        err = fc_record_write(FC_RECORD_TAKEDOWN, fc_buf_span(&body), nullptr, 0, out);
     fc_buf_finish(&body);
     return err;
 }
@@ -82,13 +82,13 @@ enum fc_err fc_takedowns_of_parts(struct fc_client *client, const struct fc_ledg
 enum fc_err fc_takedowns_of_blocked(struct fc_client *client, const struct fc_ledger *ledger,
                                     struct fc_buf *out)
 {
-    struct writer writer = {ledger, NULL, out};
+    struct writer writer = {ledger, nullptr, out};
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < fc_ledger_participant_count(ledger) && err == FC_OK; i++) {
         struct fc_participant member;
         fc_ledger_participant_at(ledger, i, &member);
         if (fc_ledger_has_rules(ledger, &member.id))
-            err = fc_client_covered(client, &member.id, NULL, FC_COVERED_BLOCKED, write_version,
+            err = fc_client_covered(client, &member.id, nullptr, FC_COVERED_BLOCKED, write_version,
                                     &writer);
     }
     return err;

@@ -19,8 +19,8 @@ static struct fc_background_call *waiting; /* oldest first */
 static void assign(struct worker *worker, struct fc_background_call *call)
 {
     worker->call = call;
-    worker->kind = call ? call->kind : NULL;
-    worker->group = call ? call->group : NULL;
+    worker->kind = call ? call->kind : nullptr;
+    worker->group = call ? call->group : nullptr;
 }
 
 /* Removes the oldest waiting call of this kind or, with `kind` NULL, of this group. */
@@ -65,9 +65,9 @@ static void *worker_main(void *arg)
             pthread_cond_wait(&worker->assigned, &lock);
         complete_call(worker->call, true);
         /* Calls wait only for their own kind, so this worker takes the next one of that kind. */
-        assign(worker, dequeue_waiting(worker->kind, NULL));
+        assign(worker, dequeue_waiting(worker->kind, nullptr));
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Returns an idle worker, starting a new one if there is none. Returns NULL if that fails. */
@@ -81,11 +81,11 @@ static struct worker *find_or_start_worker(void)
 
     worker = malloc(sizeof *worker);
     if (!worker)
-        return NULL;
+        return nullptr;
     *worker = (struct worker){.assigned = PTHREAD_COND_INITIALIZER, .next = workers};
-    if (!fc_thread_start(NULL, "call-queue", FC_THREAD_BLOCKING, worker_main, worker)) {
+    if (!fc_thread_start(nullptr, "call-queue", FC_THREAD_BLOCKING, worker_main, worker)) {
         free(worker);
-        return NULL;
+        return nullptr;
     }
     workers = worker;
     return worker;
@@ -101,7 +101,7 @@ static enum fc_err submit_locked(struct fc_background_call *call)
     for (const struct worker *worker = workers; worker; worker = worker->next)
         if (worker->kind == kind)
             running++;
-    struct worker *worker = NULL;
+    struct worker *worker = nullptr;
     if (kind->running_max == 0 || running < kind->running_max)
         worker = find_or_start_worker();
     if (worker) {
@@ -126,7 +126,7 @@ static enum fc_err submit_locked(struct fc_background_call *call)
 enum fc_err fc_call_submit(struct fc_background_call *call)
 {
     pthread_mutex_lock(&lock);
-    call->next = NULL;
+    call->next = nullptr;
     call->has_run = false;
     const enum fc_err err = submit_locked(call);
     call->is_pending = err == FC_OK;
@@ -163,14 +163,14 @@ static bool has_running_call(const struct fc_call_group *group)
     const struct worker *worker = workers;
     while (worker && worker->group != group)
         worker = worker->next;
-    return worker != NULL;
+    return worker != nullptr;
 }
 
 void fc_call_group_close(struct fc_call_group *group)
 {
     pthread_mutex_lock(&lock);
     group->is_closed = true;
-    for (struct fc_background_call *call; (call = dequeue_waiting(NULL, group));)
+    for (struct fc_background_call *call; (call = dequeue_waiting(nullptr, group));)
         complete_call(call, false);
     while (has_running_call(group))
         pthread_cond_wait(&finished, &lock);

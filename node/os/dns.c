@@ -31,7 +31,7 @@ static bool use_server(res_state resolver, const struct fc_dns_query *query)
     struct sockaddr_in6 v6 = {.sin6_family = AF_INET6, .sin6_port = htons(query->port)};
     for (int i = 0; i < resolver->nscount; i++) {
         free(resolver->_u._ext.nsaddrs[i]);
-        resolver->_u._ext.nsaddrs[i] = NULL;
+        resolver->_u._ext.nsaddrs[i] = nullptr;
     }
     resolver->nscount = 1;
     resolver->retrans = TIMEOUT_SECONDS;
@@ -116,7 +116,7 @@ static enum fc_dns_result resolve(struct fc_dns_lookup *lookup, res_state resolv
 static void run_lookup(void *arg)
 {
     struct fc_dns_lookup *lookup = arg;
-    struct __res_state resolver = {0};
+    struct __res_state resolver = {};
     if (res_ninit(&resolver) == 0) {
         if (!lookup->query.server[0] || use_server(&resolver, &lookup->query))
             lookup->answer.result = resolve(lookup, &resolver);
@@ -135,7 +135,7 @@ struct fc_dns_lookup *fc_dns_start(const struct fc_dns_query *query)
     static const struct fc_call_kind kind = {"seed-lookup", FC_THREAD_BLOCKING};
     struct fc_dns_lookup *lookup = calloc(1, sizeof *lookup);
     if (!lookup)
-        return NULL;
+        return nullptr;
     lookup->query = *query;
     lookup->answer = (struct fc_dns_answer){.result = FC_DNS_FAILED, .ttl_seconds = UINT32_MAX};
     atomic_init(&lookup->done, false);
@@ -143,14 +143,14 @@ struct fc_dns_lookup *fc_dns_start(const struct fc_dns_query *query)
     lookup->call = (struct fc_background_call){&kind, run_lookup, lookup, release_lookup};
     if (fc_call_submit(&lookup->call) != FC_OK) {
         free(lookup);
-        return NULL;
+        return nullptr;
     }
     return lookup;
 }
 
 const struct fc_dns_answer *fc_dns_poll(const struct fc_dns_lookup *lookup)
 {
-    return atomic_load(&lookup->done) ? &lookup->answer : NULL;
+    return atomic_load(&lookup->done) ? &lookup->answer : nullptr;
 }
 
 void fc_dns_release(struct fc_dns_lookup *lookup)

@@ -11,10 +11,10 @@
 bool fc_fetch_resolve(const char *base, const char *address, char out[FC_FETCH_URL_BYTES])
 {
     CURLU *url = curl_url();
-    char *absolute = NULL;
+    char *absolute = nullptr;
     bool resolved = url && !curl_url_set(url, CURLUPART_URL, base, 0) &&
                     !curl_url_set(url, CURLUPART_URL, address, CURLU_URLENCODE) &&
-                    !curl_url_set(url, CURLUPART_FRAGMENT, NULL, 0) &&
+                    !curl_url_set(url, CURLUPART_FRAGMENT, nullptr, 0) &&
                     !curl_url_get(url, CURLUPART_URL, &absolute, 0) &&
                     strlen(absolute) < FC_FETCH_URL_BYTES;
     out[0] = 0;
@@ -38,7 +38,7 @@ static void read_header(CURL *curl, const char *name, char *out, size_t size)
 {
     struct curl_header *header;
     bool found = curl_easy_header(curl, name, 0, CURLH_HEADER, -1, &header) == CURLHE_OK;
-    copy_if_it_fits(out, size, found ? header->value : NULL);
+    copy_if_it_fits(out, size, found ? header->value : nullptr);
 }
 
 /* Whether a link's parameters, from `at` to `end`, have a `rel` whose value includes "next". */
@@ -64,7 +64,7 @@ static void read_links(const char *value, struct fc_fetch_head *head)
 {
     const char *open = strchr(value, '<');
     while (open && !head->next[0]) {
-        const char *close = strchr(open, '>'), *end = close ? strchr(close, '<') : NULL;
+        const char *close = strchr(open, '>'), *end = close ? strchr(close, '<') : nullptr;
         char address[FC_FETCH_URL_BYTES];
         if (!close)
             return;
@@ -113,8 +113,8 @@ static uint64_t read_retry_ms(CURL *curl)
     const unsigned long long seconds = strtoull(value, &end, 10);
     if (isdigit((unsigned char)value[0]) && (*end == 0 || *end == '.'))
         return (seconds < UINT32_MAX ? seconds : UINT32_MAX) * 1000;
-    const time_t until = curl_getdate(value, NULL), stated_now = curl_getdate(date, NULL);
-    const time_t now = stated_now > 0 ? stated_now : time(NULL);
+    const time_t until = curl_getdate(value, nullptr), stated_now = curl_getdate(date, nullptr);
+    const time_t now = stated_now > 0 ? stated_now : time(nullptr);
     return until > now ? (uint64_t)(until - now) * 1000 : 0;
 }
 
@@ -131,7 +131,7 @@ bool fc_fetch_head_wants_auth_token(CURL *curl)
 
 void fc_fetch_head_read(CURL *curl, struct fc_fetch_head *head)
 {
-    const char *url = NULL, *type = NULL;
+    const char *url = nullptr, *type = nullptr;
     char caching[256];
     struct curl_header *link;
     curl_easy_getinfo(curl, CURLINFO_EFFECTIVE_URL, &url);
@@ -144,11 +144,11 @@ void fc_fetch_head_read(CURL *curl, struct fc_fetch_head *head)
 
     char total[32];
     read_header(curl, "X-Total-Count", total, sizeof total);
-    head->total_count = isdigit((unsigned char)total[0]) ? strtoull(total, NULL, 10) : 0;
+    head->total_count = isdigit((unsigned char)total[0]) ? strtoull(total, nullptr, 10) : 0;
     read_header(curl, "ETag", head->etag, sizeof head->etag);
     read_header(curl, "Last-Modified", head->modified, sizeof head->modified);
     read_header(curl, "Cache-Control", caching, sizeof caching);
-    head->final = strcasestr(caching, "immutable") != NULL;
+    head->final = strcasestr(caching, "immutable") != nullptr;
     head->throttled = is_throttled(curl);
     head->wants_auth_token = fc_fetch_head_wants_auth_token(curl);
     head->retry_ms = read_retry_ms(curl);

@@ -13,7 +13,7 @@ static void add_port(int fd, struct fc_buf *out)
         struct sockaddr any;
         struct sockaddr_in v4;
         struct sockaddr_in6 v6;
-    } address = {.v6 = {0}};
+    } address = {.v6 = {}};
     int listens = 0;
     socklen_t flag_len = sizeof listens, address_len = sizeof address;
     if (getsockopt(fd, SOL_SOCKET, SO_ACCEPTCONN, &listens, &flag_len) != 0 || !listens ||
@@ -30,7 +30,7 @@ enum fc_err fc_listening_ports(struct fc_buf *out)
     struct fc_directory descriptors;
     const enum fc_err err = fc_directory_list("/proc/self/fd", "*", &descriptors);
     for (size_t i = 0; i < descriptors.count; i++)
-        add_port((int)strtol(descriptors.entries[i].name, NULL, 10), out);
+        add_port((int)strtol(descriptors.entries[i].name, nullptr, 10), out);
     fc_directory_finish(&descriptors);
     if (err != FC_OK)
         return err;

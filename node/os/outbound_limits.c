@@ -24,7 +24,7 @@ void fc_confinement_set(const struct fc_confinement *confinement)
 
 bool fc_confinement_is_set(void)
 {
-    return active != NULL;
+    return active != nullptr;
 }
 
 static bool is_listed(const struct fc_confinement *confinement, const struct sockaddr *address)
@@ -71,7 +71,7 @@ enum fc_err fc_confinement_explain(struct fc_error *error)
 bool fc_confinement_refuses_host(const struct fc_confinement *confinement, struct fc_span host)
 {
     const struct addrinfo hints = {.ai_flags = AI_NUMERICHOST, .ai_socktype = SOCK_STREAM};
-    struct addrinfo *found = NULL;
+    struct addrinfo *found = nullptr;
     char text[64];
     /* Strip the brackets of an IPv6 address. */
     if (host.len > 1 && host.data[0] == '[') {
@@ -82,7 +82,7 @@ bool fc_confinement_refuses_host(const struct fc_confinement *confinement, struc
     if (host.len == 0 || host.len >= sizeof text)
         return false;
     (void)snprintf(text, sizeof text, "%.*s", (int)host.len, (const char *)host.data);
-    if (getaddrinfo(strcasecmp(text, "localhost") == 0 ? "127.0.0.1" : text, NULL, &hints,
+    if (getaddrinfo(strcasecmp(text, "localhost") == 0 ? "127.0.0.1" : text, nullptr, &hints,
                     &found) != 0) {
         return false;
     }

@@ -60,7 +60,7 @@ static bool is_in_network(int family, const uint8_t *address, const char *base_a
     struct fc_ip_network network;
     if (!fc_network_read(base_address, &network) || (prefix && !isdigit((unsigned char)prefix[0])))
         return false;
-    unsigned long bits = prefix ? strtoul(prefix, NULL, 10) : network.bits;
+    unsigned long bits = prefix ? strtoul(prefix, nullptr, 10) : network.bits;
     if (bits > network.bits)
         return false;
     network.bits = (unsigned)bits;
@@ -92,7 +92,7 @@ static bool item_matches(char *item, const char *host, const char *port)
     int family = strchr(host, ':') ? AF_INET6 : AF_INET;
     if (inet_pton(family, host, address) != 1)
         return is_in_domain(host, name);
-    return is_in_network(family, address, name, slash ? slash + 1 : NULL);
+    return is_in_network(family, address, name, slash ? slash + 1 : nullptr);
 }
 
 bool fc_outbound_proxy_excepts(const char *list, const char *host, const char *port)
@@ -119,7 +119,7 @@ static const char *getenv_either(const char *lower, const char *upper)
     const char *value = getenv(lower);
     if (!value || !value[0])
         value = getenv(upper);
-    return value && value[0] ? value : NULL;
+    return value && value[0] ? value : nullptr;
 }
 
 bool fc_outbound_proxy_for(const char *scheme, const char *host, const char *port,
@@ -161,8 +161,8 @@ static bool is_local_name(const char *name)
 static enum fc_outbound_host classify_addresses(const char *name, int flags)
 {
     const struct addrinfo hints = {.ai_socktype = SOCK_STREAM, .ai_flags = flags};
-    struct addrinfo *list = NULL;
-    if (getaddrinfo(name, NULL, &hints, &list) != 0)
+    struct addrinfo *list = nullptr;
+    if (getaddrinfo(name, nullptr, &hints, &list) != 0)
         return FC_OUTBOUND_UNRESOLVED;
     bool all_public = true; /* the proxy may choose any of them */
     for (const struct addrinfo *at = list; at; at = at->ai_next)

@@ -3,8 +3,6 @@
 #ifndef FC_NODE_OS_OUTBOUND_PROXY_H
 #define FC_NODE_OS_OUTBOUND_PROXY_H
 
-#include <stdbool.h>
-
 enum { FC_OUTBOUND_SETTING_BYTES = 4096 };
 
 /* Sets this process's proxy and its exceptions; NULL or "" leaves a setting to the environment.

@@ -51,7 +51,7 @@ static bool split_words(char *text, char **words)
         in_word = !blank;
     }
     *to = 0;
-    words[count] = NULL;
+    words[count] = nullptr;
     return count > 0 && !quote;
 }
 
@@ -129,7 +129,7 @@ static enum fc_err collect_output(pid_t pid, int input, uint64_t deadline_ms, si
     struct pollfd pipe_end = {.fd = input, .events = POLLIN};
     for (;;) {
         uint8_t chunk[64 * 1024];
-        siginfo_t info = {0};
+        siginfo_t info = {};
         if (waitid(P_PID, (id_t)pid, &info, WEXITED | WNOHANG | WNOWAIT) != 0)
             return FC_E_IO;
         bool exited = info.si_pid != 0;
@@ -186,11 +186,11 @@ static bool confine(pid_t pid, struct limits limits)
     const struct rlimit memory = {limits.memory_bytes, limits.memory_bytes},
                         cpu = {seconds, seconds}, files = {STDERR_BYTES, STDERR_BYTES},
                         core = {0, 0};
-    (void)prlimit(pid, RLIMIT_CORE, &core, NULL);
-    (void)prlimit(pid, RLIMIT_FSIZE, &files, NULL);
-    (void)prlimit(pid, RLIMIT_CPU, &cpu, NULL);
+    (void)prlimit(pid, RLIMIT_CORE, &core, nullptr);
+    (void)prlimit(pid, RLIMIT_FSIZE, &files, nullptr);
+    (void)prlimit(pid, RLIMIT_CPU, &cpu, nullptr);
     /* It is refused if ours is lower already. */
-    return prlimit(pid, RLIMIT_AS, &memory, NULL) == 0 || errno == EPERM || errno == ESRCH;
+    return prlimit(pid, RLIMIT_AS, &memory, nullptr) == 0 || errno == EPERM || errno == ESRCH;
 }
 
 /* Runs a program. The child's descriptor number `output` is connected to a pipe, whose data is
@@ -261,7 +261,7 @@ static void take_terminal_back(int terminal, const struct termios *modes)
     (void)pthread_sigmask(SIG_BLOCK, &blocked, &before);
     (void)tcsetpgrp(terminal, getpgrp());
     (void)tcsetattr(terminal, TCSANOW, modes);
-    (void)pthread_sigmask(SIG_SETMASK, &before, NULL);
+    (void)pthread_sigmask(SIG_SETMASK, &before, nullptr);
     close(terminal);
 }
 
@@ -298,7 +298,7 @@ static int make_input_file(struct fc_span input)
 enum fc_err fc_program_run_confined(const struct fc_confined_program *program, struct fc_buf *out,
                                     struct fc_buf *messages, struct fc_error *error)
 {
-    static const char *const environment[] = {"HOME=/nonexistent", NULL};
+    static const char *const environment[] = {"HOME=/nonexistent", nullptr};
     const int input = make_input_file(program->input);
     const int errors = input >= 0 ? make_input_file(fc_span("", 0)) : -1;
     struct setup setup = {.files = {input, -1, errors, -1, -1},
@@ -324,8 +324,8 @@ enum fc_err fc_program_run_confined(const struct fc_confined_program *program, s
 enum fc_err fc_program_run_interactive(const char *line, struct fc_span input, uint64_t timeout_ms,
                                        size_t bytes_max, struct fc_buf *out, struct fc_error *error)
 {
-    struct termios modes = {0};
-    struct fc_buf expanded = {0};
+    struct termios modes = {};
+    struct fc_buf expanded = {};
     /* The child's standard output goes to our standard error, so that its prompts never mix with
      * our own output. If the line has no {out}, run_line replaces that descriptor with the pipe for
      * the result. */

@@ -5,7 +5,6 @@
 #include <poll.h>
 #include <signal.h>
 #include <spawn.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/mman.h>
 #include <sys/resource.h>
@@ -64,10 +63,10 @@ static enum fc_err wait_for_exit(pid_t pid, struct fc_self_run *run)
     while ((ended = waitpid(pid, &status, WNOHANG)) == 0) {
         if (fc_clock_mono_us() >= deadline_us || run->stop(run->ctx)) {
             (void)kill(pid, SIGKILL);
-            (void)waitpid(pid, NULL, 0);
+            (void)waitpid(pid, nullptr, 0);
             return FC_E_AGAIN;
         }
-        (void)poll(NULL, 0, POLL_MS);
+        (void)poll(nullptr, 0, POLL_MS);
     }
     run->status = WEXITSTATUS(status);
     return ended == pid && WIFEXITED(status) ? FC_OK : FC_E_IO;

@@ -141,11 +141,11 @@ static int filter_close(void *cookie)
 static FILE *open_filter(struct filter *filter)
 {
     const cookie_io_functions_t functions = {.write = filter_write, .close = filter_close};
-    FILE *stream = isatty(fileno(filter->out)) ? fopencookie(filter, "w", functions) : NULL;
+    FILE *stream = isatty(fileno(filter->out)) ? fopencookie(filter, "w", functions) : nullptr;
     if (!stream)
         return filter->out;
-    setvbuf(filter->out, NULL, _IOLBF, BUFSIZ);
-    setvbuf(stream, NULL, filter->out == stderr ? _IONBF : _IOLBF, BUFSIZ);
+    setvbuf(filter->out, nullptr, _IOLBF, BUFSIZ);
+    setvbuf(stream, nullptr, filter->out == stderr ? _IONBF : _IOLBF, BUFSIZ);
     return stream;
 }
 

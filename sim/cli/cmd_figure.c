@@ -26,7 +26,7 @@ static const char doc[] =
 
 static const struct fc_option table[] = {
     {"output", 'o', "FILE", "Write the figure to FILE (default: figure.svg)", FC_TEXT(figure.path)},
-    {"list", 0, NULL, "List the measures that the runs have", FC_FLAG(list)},
+    {"list", 0, nullptr, "List the measures that the runs have", FC_FLAG(list)},
     FC_CLI_FIGURE_OPTIONS,
     FC_ARGUMENTS(paths, count, "missing argument: the output file of a sweep"),
     {0}};
@@ -51,7 +51,7 @@ static bool add_measures(void *ctx, const struct fc_run_row *row)
 
 static bool list_measures(const struct input *input)
 {
-    struct fc_strings names = {0};
+    struct fc_strings names = {};
     bool ok = true;
     for (int i = 0; ok && i < input->count; i++)
         ok = fc_rows_read(input->paths[i], false, add_measures, &names);

@@ -28,7 +28,7 @@ static const struct fc_option table[] = {
     {"output", 'o', "FILE", "Write the archive to FILE (default: results.tar.gz)", FC_TEXT(output)},
     {"add", 0, "FILE", "Include another file, such as a figure; may be repeated",
      FC_TEXTS(extras, extra_count)},
-    {"partial", 0, NULL, "Pack a sweep even if some of its runs are missing", FC_FLAG(partial)},
+    {"partial", 0, nullptr, "Pack a sweep even if some of its runs are missing", FC_FLAG(partial)},
     FC_ARGUMENTS(paths, count, "missing argument: a results folder or the output of a sweep"),
     {0}};
 

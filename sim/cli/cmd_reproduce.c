@@ -46,7 +46,7 @@ static const char doc[] =
     "  fedcat-sim reproduce study.tar.gz --keep study/\n";
 
 static const struct fc_option table[] = {
-    {"run-modules", 0, NULL,
+    {"run-modules", 0, nullptr,
      "Run the archive's modules. They are native code with all your privileges, so use this only "
      "if you trust the archive",
      FC_FLAG(run_modules)},
@@ -55,7 +55,7 @@ static const struct fc_option table[] = {
      FC_SIZE(max_size, UINT64_C(1) << 50), .min = 1},
     {"jobs", 'j', "N", "Parallel processes (default: one per core)", FC_NUMBER(workers, 1024),
      .min = 1},
-    {"quiet", 'q', NULL, "Do not show progress", FC_FLAG(quiet)},
+    {"quiet", 'q', nullptr, "Do not show progress", FC_FLAG(quiet)},
     FC_ARGUMENT(path, "missing argument: an archive of `fedcat-sim pack`"),
     {0}};
 
@@ -70,8 +70,8 @@ static bool compare_files(const struct fc_unpacked_results *unpacked, const stru
     bool ok = true;
     for (size_t i = 0; ok && i < fc_json_count(names); i++) {
         const char *name = fc_json_as_text(fc_json_at(names, i));
-        const char *base = name ? strrchr(name, '/') : NULL;
-        struct fc_buf archived = {0}, rerun = {0};
+        const char *base = name ? strrchr(name, '/') : nullptr;
+        struct fc_buf archived = {}, rerun = {};
         if (!base || !strstr(base, ".csv"))
             continue;
         enum fc_err err = fc_job_read(job, base + 1, &rerun);
@@ -93,7 +93,7 @@ static bool compare_files(const struct fc_unpacked_results *unpacked, const stru
  * not write store_bytes. */
 static bool has_checksum(struct fc_span rows, const char *archived)
 {
-    struct fc_buf narrower = {0};
+    struct fc_buf narrower = {};
     if (strcmp(fc_checksum_of(rows).hex, archived) == 0)
         return true;
     while (rows.len > 0) {
@@ -116,7 +116,7 @@ static bool compare_per_node(const struct fc_json_value *sweep, uint64_t seed,
     const struct fc_json_value *vary = fc_json_get(sweep, "vary");
     struct fc_sweep_run run = {.number = (uint32_t)fc_json_as_int(fc_json_get(sweep, "run")),
                                .seed = seed};
-    struct fc_buf nodes = {0}, header = {0}, rows = {0};
+    struct fc_buf nodes = {}, header = {}, rows = {};
     for (size_t i = 0; i < fc_json_count(vary) && i < FC_SWEEP_KEYS_MAX; i++) {
         const char *text = fc_json_as_text(fc_json_at(vary, i));
         run.sets[run.set_count++] = text ? text : "";
@@ -142,13 +142,13 @@ static bool rerun_and_compare(const struct fc_unpacked_results *unpacked,
                               const struct fc_scenario *scenario, struct fc_buf *differences)
 {
     const struct fc_json_value *sweep = fc_json_get(archived, "sweep");
-    bool per_node = fc_json_get_text(sweep, "per_node") != NULL;
+    bool per_node = fc_json_get_text(sweep, "per_node") != nullptr;
     struct fc_run_config config = {.scenario = scenario};
-    struct fc_json_value *summary = NULL;
+    struct fc_json_value *summary = nullptr;
     struct fc_job job;
     /* Result files are needed to compare a per-node table, or the CSV files of a single run. */
     bool ok = fc_job_run(config, per_node || !sweep, &job);
-    if (ok && fc_json_parse(fc_buf_span(&job.summary), &summary, NULL) != FC_OK)
+    if (ok && fc_json_parse(fc_buf_span(&job.summary), &summary, nullptr) != FC_OK)
         ok = fc_fail_memory();
 
     if (ok)
@@ -179,11 +179,11 @@ static int reproduce_run(void *ctx, uint32_t index, FILE *out)
 {
     const struct fc_unpacked_results *unpacked = &((const struct input *)ctx)->unpacked;
     const char *row = unpacked->rows[index];
-    struct fc_json_value *archived = NULL;
+    struct fc_json_value *archived = nullptr;
     struct fc_scenario scenario;
-    struct fc_buf differences = {0};
+    struct fc_buf differences = {};
     bool ok = fc_unpacked_scenario(unpacked, index, &scenario) && read_seed(row, &scenario.seed);
-    if (ok && fc_json_parse(fc_span_str(row), &archived, NULL) != FC_OK)
+    if (ok && fc_json_parse(fc_span_str(row), &archived, nullptr) != FC_OK)
         ok = fc_fail_memory();
     if (ok)
         ok = rerun_and_compare(unpacked, archived, &scenario, &differences);
@@ -251,8 +251,8 @@ static void print_replay_hint(const struct input *input, bool temporary)
 {
     const struct fc_unpacked_results *unpacked = &input->unpacked;
     const char *name = fc_unpacked_scenario_name(unpacked, input->first_different);
-    struct fc_scenario scenario = {0};
-    struct fc_buf command = {0};
+    struct fc_scenario scenario = {};
+    struct fc_buf command = {};
     char *path = fc_path_join(temporary ? "DIR" : unpacked->folder, name);
     if (path && read_seed(unpacked->rows[input->first_different], &scenario.seed))
         fc_cli_command("replay", &(struct fc_cli_choice){.name = path}, &scenario, &command);
@@ -280,7 +280,7 @@ static int reproduce(struct input *input, bool temporary)
                              .work = reproduce_run,
                              .done = on_run_done,
                              .progress = on_progress};
-    input->progress = (struct fc_eta){.out = input->quiet ? NULL : stderr,
+    input->progress = (struct fc_eta){.out = input->quiet ? nullptr : stderr,
                                       .terminal = isatty(STDERR_FILENO),
                                       .total = batch.count};
     uint32_t ran;
@@ -288,7 +288,7 @@ static int reproduce(struct input *input, bool temporary)
      * none. */
     fc_module_confine(input->run_modules ? unpacked->real_folder : "");
     enum fc_err err = fc_batch_run(&batch, &ran);
-    fc_module_confine(NULL);
+    fc_module_confine(nullptr);
     fc_eta_clear(&input->progress);
     if (err != FC_OK)
         (void)fc_fail("%s", fc_err_text(err));
@@ -310,7 +310,7 @@ static const char *unpack(const struct input *input, struct fc_scratch *scratch)
         if (!input->keep)
             return input->path;
         (void)fc_fail("%s is unpacked already; leave out --keep", input->path);
-        return NULL;
+        return nullptr;
     }
 
     enum fc_err err = FC_OK;
@@ -320,24 +320,24 @@ static const char *unpack(const struct input *input, struct fc_scratch *scratch)
         err = FC_E_IO;
     if (err != FC_OK) {
         (void)fc_fail_file(input->keep ? input->keep : "a temporary folder", err);
-        return NULL;
+        return nullptr;
     }
     const char *folder = input->keep ? input->keep : scratch->path;
-    return fc_archive_unpack(input->path, folder, input->max_size) ? folder : NULL;
+    return fc_archive_unpack(input->path, folder, input->max_size) ? folder : nullptr;
 }
 
 int fc_cmd_reproduce(int argc, char **argv)
 {
     struct input input = {.max_size = UINT64_C(2) << 30};
     struct fc_options syntax = {"ARCHIVE", doc, table, .input = &input};
-    struct fc_scratch scratch = {0};
+    struct fc_scratch scratch = {};
     if (fc_options_read(&syntax, argc, argv) != 0)
         return FC_EXIT_USAGE;
     unsetenv("FEDCAT_MODULE_PATH"); /* the archive names all that it needs */
     const char *folder = unpack(&input, &scratch);
     int status = FC_EXIT_FAILED;
     if (folder && fc_unpacked_open(folder, &input.unpacked))
-        status = reproduce(&input, scratch.path != NULL);
+        status = reproduce(&input, scratch.path != nullptr);
     fc_unpacked_finish(&input.unpacked);
     fc_scratch_destroy(&scratch);
     return status;

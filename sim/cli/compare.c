@@ -20,7 +20,7 @@ static const char *const ignored_paths[] = {"name",
                                             "measures.rss_bytes_per_node",
                                             "expect.memory",
                                             "expect.speed",
-                                            NULL};
+                                            nullptr};
 enum { PATH_SIZE = 256, SHOWN_LEN = 200 };
 
 /* Text from an archive must not control the terminal. */
@@ -72,7 +72,7 @@ static void compare_values(const char *path, /* NOLINT(*recursion) */
     if (kind == FC_JSON_OBJECT && fc_json_kind(rerun) == kind) {
         const struct fc_json_value *value;
         const char *key;
-        for (void *cursor = NULL; (key = fc_json_next(archived, &cursor, &value));) {
+        for (void *cursor = nullptr; (key = fc_json_next(archived, &cursor, &value));) {
             snprintf(inner, sizeof inner, "%.150s%s%.100s", path, path[0] ? "." : "", key);
             compare_values(inner, value, fc_json_get(rerun, key), out);
         }
@@ -96,7 +96,7 @@ void fc_compare_summaries(const struct fc_json_value *archived, const struct fc_
     /* Members that only the rerun has are ignored below, but a missing trace hash is a
      * difference. */
     if (!fc_json_get(archived, "trace"))
-        compare_as_text("trace", NULL, fc_json_get(rerun, "trace"), out);
+        compare_as_text("trace", nullptr, fc_json_get(rerun, "trace"), out);
     compare_values("", archived, rerun, out);
 }
 

@@ -59,7 +59,7 @@ static void add_member(struct fc_buf *line, const char *name, struct fc_span val
 static bool send_results(const struct runner *runner, const struct fc_sweep_run *run,
                          struct fc_scenario *scenario, struct fc_job *job, FILE *out)
 {
-    struct fc_buf nodes = {0}, header = {0}, rows = {0}, member = {0};
+    struct fc_buf nodes = {}, header = {}, rows = {}, member = {};
     enum fc_err err = FC_OK;
     if (runner->options->paths.per_node)
         err = fc_job_read(job, "nodes.csv", &nodes);
@@ -91,10 +91,10 @@ static int run_scenario(const struct runner *runner, const struct fc_sweep_run *
 {
     const struct fc_sweep_paths *paths = &runner->options->paths;
     struct fc_summary_set sets[FC_SUMMARY_SETS_MAX];
-    struct fc_buf command = {0};
+    struct fc_buf command = {};
     struct fc_job job = {.status = FC_EXIT_FAILED};
     char *folder =
-        paths->results ? fc_sweep_folder(runner->sweep, paths->results, run->number) : NULL;
+        paths->results ? fc_sweep_folder(runner->sweep, paths->results, run->number) : nullptr;
     fc_cli_command("run", choice, scenario, &command);
     struct fc_run_config config = {.scenario = scenario,
                                    .out_dir = folder,
@@ -103,7 +103,7 @@ static int run_scenario(const struct runner *runner, const struct fc_sweep_run *
                                    .set_count = fc_cli_sets(choice, sets)};
     if (command.failed || (paths->results && !folder))
         (void)fc_fail_memory();
-    else if (fc_job_run(config, paths->per_node != NULL, &job) &&
+    else if (fc_job_run(config, paths->per_node != nullptr, &job) &&
              !send_results(runner, run, scenario, &job, out))
         job.status = FC_EXIT_FAILED;
     fc_job_finish(&job);
@@ -126,7 +126,7 @@ static int run_in_worker(void *ctx, uint32_t index, FILE *out)
     /* The summary records the command for this run alone: the user's --set, then the varied values.
      */
     int status = FC_EXIT_FAILED;
-    choice.seed = NULL;
+    choice.seed = nullptr;
     choice.sets = calloc(choice.set_count + run.set_count + 1u, sizeof *choice.sets);
     if (choice.sets) {
         for (uint32_t i = 0; i < choice.set_count; i++)
@@ -161,17 +161,17 @@ static bool write_to_rows(const struct runner *runner, const struct fc_buf *line
 /* Includes the line break. Returns 0 if there is no complete line. */
 static size_t first_line_len(struct fc_span text)
 {
-    const uint8_t *end = text.len > 0 ? memchr(text.data, '\n', text.len) : NULL;
+    const uint8_t *end = text.len > 0 ? memchr(text.data, '\n', text.len) : nullptr;
     return end ? (size_t)(end - text.data) + 1 : 0;
 }
 
 /* Adds the base scenario to a row, unless the line would become too long to be read again. */
 static void add_scenario(const struct fc_sweep *sweep, struct fc_buf *line)
 {
-    struct fc_buf yaml = {0}, value = {0};
+    struct fc_buf yaml = {}, value = {};
     struct fc_json *json = fc_json_create();
     fc_scenario_write(&sweep->base, &yaml);
-    fc_json_span(json, NULL, fc_buf_span(&yaml));
+    fc_json_span(json, nullptr, fc_buf_span(&yaml));
     if (yaml.failed || fc_json_write(json, &value) != FC_OK)
         line->failed = true;
     else if (line->len + value.len + sizeof ",\"scenario\":" <= FC_SUMMARY_LINE_MAX)
@@ -183,7 +183,7 @@ static void add_scenario(const struct fc_sweep *sweep, struct fc_buf *line)
 
 static bool write_row(struct runner *runner, struct fc_span json)
 {
-    struct fc_buf line = {0};
+    struct fc_buf line = {};
     if (runner->options->csv)
         fc_summary_write_csv(&runner->columns, &runner->summary, &line);
     else
@@ -281,7 +281,7 @@ static bool open_outputs(struct runner *runner)
     if (!options->csv || runner->sweep->shard > 1)
         return true;
 
-    struct fc_buf header = {0};
+    struct fc_buf header = {};
     fc_summary_write_csv_header(&runner->columns, &header);
     bool ok = write_to_rows(runner, &header);
     fc_buf_finish(&header);
@@ -341,7 +341,7 @@ static bool prepare(struct runner *runner)
     for (uint32_t number = 1; number <= sweep->runs; number++)
         if (fc_sweep_in_shard(sweep, number) && !runner->resumed[number])
             runner->jobs[runner->job_count++] = number;
-    runner->progress = (struct fc_eta){.out = options->quiet ? NULL : stderr,
+    runner->progress = (struct fc_eta){.out = options->quiet ? nullptr : stderr,
                                        .terminal = isatty(STDERR_FILENO),
                                        .total = runner->finished + runner->job_count,
                                        .resumed = runner->finished};

@@ -84,6 +84,6 @@ double fc_axis_position(const struct fc_axis *axis, double value)
 
 void fc_axis_format_number(double value, char out[FC_AXIS_TEXT_SIZE])
 {
-    _Static_assert((int)FC_AXIS_TEXT_SIZE >= (int)FC_WORDING_MAX, "a number fits");
+    static_assert((int)FC_AXIS_TEXT_SIZE >= (int)FC_WORDING_MAX, "a number fits");
     fc_wording_digits(value != 0 ? value : 0, 9, out); /* never "-0" */
 }

@@ -2,7 +2,6 @@
 #ifndef FC_SIM_FIGURE_AXIS_H
 #define FC_SIM_FIGURE_AXIS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum fc_plot_scale {

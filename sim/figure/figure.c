@@ -76,7 +76,7 @@ static bool read_scale(const char *text, enum fc_plot_scale *scale)
 static const char *measure_at(const void *ctx, uint32_t index)
 {
     (void)ctx;
-    return index < FC_MEASURE_COUNT ? fc_measure_info((enum fc_measure)index)->name : NULL;
+    return index < FC_MEASURE_COUNT ? fc_measure_info((enum fc_measure)index)->name : nullptr;
 }
 
 /* A name with a dot is a measure of a protocol module or of a class of nodes, so only the runs can
@@ -86,9 +86,9 @@ static bool check_measure(const char *name)
     if (strchr(name, '.'))
         return true;
     for (uint32_t i = 0; i < FC_MEASURE_COUNT; i++)
-        if (strcmp(measure_at(NULL, i), name) == 0)
+        if (strcmp(measure_at(nullptr, i), name) == 0)
             return true;
-    const char *suggestion = fc_nearest(name, measure_at, NULL);
+    const char *suggestion = fc_nearest(name, measure_at, nullptr);
     if (suggestion)
         return fc_fail("unknown measure '%s'; did you mean '%s'?", name, suggestion);
     return fc_fail("unknown measure '%s'; `fedcat-sim figure FILE --list` shows them", name);
@@ -147,10 +147,10 @@ static bool use_as_x(struct panel *panel, const char *key)
 {
     fc_strings_finish(&panel->x_texts);
     free(panel->x_values);
-    panel->x_texts = (struct fc_strings){0};
+    panel->x_texts = (struct fc_strings){};
     panel->x_key = key;
     panel->x_values = calloc(panel->samples.count, sizeof *panel->x_values);
-    bool ok = panel->x_values != NULL;
+    bool ok = panel->x_values != nullptr;
     for (uint32_t i = 0; ok && i < panel->samples.count; i++)
         ok = fc_strings_add(&panel->x_texts, fc_sample_value(&panel->samples.list[i], key)) !=
              UINT32_MAX;
@@ -218,7 +218,7 @@ static struct fc_measure_label label_without_class(const struct fc_figure_spec *
     bool shared = strncmp(name, "classes.", strlen("classes.")) == 0;
     for (uint32_t i = 0; shared && i < spec->measure_count; i++)
         shared = strncmp(spec->measures[i], name, (size_t)(last_dot + 1 - name)) == 0;
-    char *suffix = shared ? strrchr(label.text, ':') : NULL;
+    char *suffix = shared ? strrchr(label.text, ':') : nullptr;
     snprintf(class, FC_LABEL_SIZE, "%s", suffix ? suffix : "");
     if (suffix)
         *suffix = 0;
@@ -483,7 +483,7 @@ static bool draw_panel(const struct panel *panel, struct fc_plot_sheet *sheet)
                            .x_label = panel->x_label,
                            .y_label = panel->y_label,
                            .categories =
-                               panel->numeric ? NULL : (const char *const *)panel->x_texts.list,
+                               panel->numeric ? nullptr : (const char *const *)panel->x_texts.list,
                            .category_count = panel->numeric ? 0 : panel->x_texts.count,
                            .styles = panel->styles,
                            .line_count = panel->lines.count,
@@ -567,7 +567,7 @@ static bool may_replace(const char *path)
 
 static bool save_both(const char *path, const struct fc_plot_sheet *sheet, const struct fc_buf *csv)
 {
-    struct fc_buf svg = {0};
+    struct fc_buf svg = {};
     char *data_path = strdup(path);
     if (!data_path)
         return fc_fail_memory();
@@ -605,9 +605,9 @@ static struct fc_figure_spec panel_spec(const struct fc_figure_spec *spec, uint3
 static bool write_panels(const struct fc_figure_spec *spec, struct panel *panels, uint32_t count)
 {
     char keys[TEXT_SIZE] = "", title[TEXT_SIZE] = "";
-    struct fc_strings lines = {0}, legend = {0};
-    struct fc_plot_sheet sheet = {0};
-    struct fc_buf csv = {0};
+    struct fc_strings lines = {}, legend = {};
+    struct fc_plot_sheet sheet = {};
+    struct fc_buf csv = {};
     bool ok = true;
 
     for (uint32_t i = 0; ok && i < count; i++)
@@ -627,8 +627,8 @@ static bool write_panels(const struct fc_figure_spec *spec, struct panel *panels
     }
     append(keys, "", keys[0] ? ":" : "");
     append(title, "", spec->title ? spec->title : "");
-    sheet.title = title[0] ? title : NULL;
-    sheet.legend_title = keys[0] && spec->line_label_count == 0 ? keys : NULL;
+    sheet.title = title[0] ? title : nullptr;
+    sheet.legend_title = keys[0] && spec->line_label_count == 0 ? keys : nullptr;
     sheet.legend = (const char *const *)legend.list;
     sheet.legend_count = legend.count;
     ok = ok && save_both(spec->path, &sheet, &csv);

@@ -5,7 +5,6 @@
 #ifndef FC_SIM_STUDY_FIGURE_H
 #define FC_SIM_STUDY_FIGURE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { FC_FIGURE_OPTIONS_MAX = 8, FC_FIGURE_LINES_MAX = 24 };

@@ -327,7 +327,7 @@ void fc_plot_add(struct fc_plot_sheet *sheet, const struct fc_plot *plot)
 
 void fc_plot_write_svg(const struct fc_plot_sheet *sheet, struct fc_buf *out)
 {
-    struct fc_buf texts = {0};
+    struct fc_buf texts = {};
     double width = sheet->width, top = draw_heading(sheet, &width, &texts);
     double height = draw_note(sheet->note, width, top + sheet->height, &texts);
     fc_buf_format(

@@ -69,7 +69,7 @@ static struct fc_sample *find_or_add_sample(struct reader *reader, const struct 
     struct fc_samples *samples = reader->samples;
     const struct fc_json_value *set = fc_json_get(row->json, "set");
     const char *name = fc_json_get_text(row->json, "name");
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     bool ok = !set || fc_json_dump(set, &text) == FC_OK;
     size_t set_len = text.len;
     fc_buf_text(&text, name ? name : "");
@@ -83,10 +83,10 @@ static struct fc_sample *find_or_add_sample(struct reader *reader, const struct 
         struct fc_sample *added = &samples->list[samples->count++];
         *added = (struct fc_sample){.scenario = strdup(name ? name : ""), .order = UINT64_MAX};
         ok = added->scenario &&
-             (!set || fc_json_parse(fc_span(text.data, set_len), &added->set, NULL) == FC_OK);
+             (!set || fc_json_parse(fc_span(text.data, set_len), &added->set, nullptr) == FC_OK);
     }
     fc_buf_finish(&text);
-    return ok && at < samples->count ? &samples->list[at] : NULL;
+    return ok && at < samples->count ? &samples->list[at] : nullptr;
 }
 
 static void read_warnings_and_classes(struct reader *reader, const struct fc_summary *run)
@@ -158,12 +158,12 @@ static bool add_if_varied(struct fc_samples *samples, const char *key)
 
 static bool find_varied_keys(struct fc_samples *samples)
 {
-    struct fc_strings all = {0};
+    struct fc_strings all = {};
     bool ok = fc_strings_add(&all, "scenario") != UINT32_MAX;
     for (uint32_t i = 0; ok && i < samples->count; i++) {
         const struct fc_json_value *value;
         const char *key;
-        void *cursor = NULL;
+        void *cursor = nullptr;
         while (ok && (key = fc_json_next(samples->list[i].set, &cursor, &value)))
             ok = fc_strings_add(&all, key) != UINT32_MAX;
     }
@@ -210,7 +210,7 @@ bool fc_samples_read(const struct fc_figure_spec *spec, const char *const *paths
 {
     struct reader reader = {.spec = spec, .samples = out};
     bool ok = true;
-    *out = (struct fc_samples){0};
+    *out = (struct fc_samples){};
     for (uint32_t i = 0; ok && i < count; i++)
         ok = fc_rows_read(paths[i], false, add_row, &reader);
     ok = ok && check_and_sort(&reader);

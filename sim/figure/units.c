@@ -94,7 +94,7 @@ static bool read_kind(size_t at, const char *const *texts, uint32_t count, doubl
     bool binary = kinds[at].kind == FC_QUANTITY_SIZE;
     for (uint32_t i = 0; i < count; i++) {
         uint64_t value;
-        if (fc_quantity_parse(kinds[at].kind, texts[i], &value, NULL) != FC_OK)
+        if (fc_quantity_parse(kinds[at].kind, texts[i], &value, nullptr) != FC_OK)
             return false;
         out[i] = kinds[at].kind == FC_QUANTITY_OFFSET ? (double)(int64_t)value : (double)value;
         binary = binary && value % 1024 == 0;

@@ -27,7 +27,7 @@ static bool is_in_list(struct fc_span word, const char *list)
 static double parse_speed_unit(const char *text)
 {
     static const char prefixes[] = "kmgt";
-    const char *prefix = fc_ascii_letter((uint8_t)*text) ? strchr(prefixes, *text | 0x20) : NULL;
+    const char *prefix = fc_ascii_letter((uint8_t)*text) ? strchr(prefixes, *text | 0x20) : nullptr;
     double unit = 1;
     if (prefix) {
         bool binary = text[1] == 'i';
@@ -90,7 +90,7 @@ static bool parse_carrier(const char *text, double *number, double *unit)
     }
     if (*text == '-' || *text == ' ')
         text++;
-    *number = fc_ascii_digit((uint8_t)*text) ? (double)strtoul(text, NULL, 10) : 0;
+    *number = fc_ascii_digit((uint8_t)*text) ? (double)strtoul(text, nullptr, 10) : 0;
     return *number > 0;
 }
 

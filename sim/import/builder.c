@@ -104,7 +104,7 @@ const char *fc_builder_node_label(const struct fc_builder *builder, uint32_t nod
 static const char *copy_string(struct fc_builder *builder, struct fc_span text)
 {
     char *copy = fc_arena_copy(&builder->strings, text);
-    fc_builder_check_alloc(builder, copy != NULL);
+    fc_builder_check_alloc(builder, copy != nullptr);
     return copy;
 }
 

@@ -73,7 +73,7 @@ static struct fc_span take_field(struct fc_delimited_reader *reader, struct fc_s
         return fc_ascii_trim(unquote(reader, fc_span(field.data, quoted)));
 
     /* Within an unquoted field, " # " starts a comment that runs to the end of the line. */
-    const uint8_t *comment = len > 3 ? memmem(field.data, len, " # ", 3) : NULL;
+    const uint8_t *comment = len > 3 ? memmem(field.data, len, " # ", 3) : nullptr;
     if (comment) {
         field.len = (size_t)(comment - field.data);
         line->len = 0;

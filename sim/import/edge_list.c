@@ -159,7 +159,7 @@ static void name_columns(struct fc_builder *builder, const struct fc_delimited_r
  * it has one word for each column, and the first two are usual names for the ends of an edge. */
 static bool is_comment_header(const struct fc_delimited_reader *header, size_t column_count)
 {
-    struct columns ends = {0};
+    struct columns ends = {};
     if (header->count < 3)
         return false;
     if (fc_ascii_eq(header->fields[0], "a") && fc_ascii_eq(header->fields[1], "b"))
@@ -174,7 +174,7 @@ static void read_comment_header(struct fc_builder *builder, const struct fc_deli
 {
     struct fc_delimited_reader header = {first->comment, first->separator};
     const uint8_t *colon =
-        header.rest.len > 0 ? memrchr(header.rest.data, ':', header.rest.len) : NULL;
+        header.rest.len > 0 ? memrchr(header.rest.data, ':', header.rest.len) : nullptr;
     if (colon)
         header.rest = fc_span(colon + 1, header.rest.len - (size_t)(colon + 1 - header.rest.data));
     if (fc_delimited_next_row(&header) && is_comment_header(&header, first->count))

@@ -68,7 +68,7 @@ static void merge_directions(double *into, const double *reverse, struct counts 
 static void merge_node_pair(struct fc_builder *builder, const struct edge_key *keys, size_t count,
                             struct counts *counts)
 {
-    struct fc_raw_edge *first = &builder->edges[keys[0].index], *reverse = NULL;
+    struct fc_raw_edge *first = &builder->edges[keys[0].index], *reverse = nullptr;
     for (size_t i = 1; i < count; i++) {
         struct fc_raw_edge *edge = &builder->edges[keys[i].index];
         bool is_reverse = builder->directed != FC_NO && edge->from != first->from;
@@ -117,10 +117,10 @@ static void add_notes(struct fc_builder *builder, const struct counts *counts)
 
 static void merge_all(struct fc_builder *builder)
 {
-    struct counts counts = {0};
+    struct counts counts = {};
     size_t count = 0;
     struct edge_key *keys = malloc((builder->edge_count + 1) * sizeof *keys);
-    if (!fc_builder_check_alloc(builder, keys != NULL))
+    if (!fc_builder_check_alloc(builder, keys != nullptr))
         return;
     for (uint32_t i = 0; i < builder->edge_count; i++) {
         uint32_t from = builder->edges[i].from, to = builder->edges[i].to;
@@ -161,7 +161,7 @@ void fc_import_build_edges(struct fc_builder *builder)
         return;
 
     out->edges = calloc(builder->edge_count + 1, sizeof *out->edges);
-    if (!fc_builder_check_alloc(builder, out->edges != NULL))
+    if (!fc_builder_check_alloc(builder, out->edges != nullptr))
         return;
     out->edge_count = builder->edge_count;
     for (size_t i = 0; i < builder->edge_count; i++) {

@@ -21,7 +21,7 @@ static struct fc_span decode_references(const char *text, struct fc_buf *out)
 {
     fc_buf_clear(out);
     while (*text) {
-        char *end = NULL;
+        char *end = nullptr;
         unsigned long code = 0;
         if (strncmp(text, "&#x", 3) == 0)
             code = strtoul(text + 3, &end, 16);
@@ -114,7 +114,7 @@ void fc_import_read_graph(struct fc_builder *builder, struct fc_span text)
     struct read_state state = {builder};
     const struct fc_graph_reader reader = {&state, add_nodes, add_edge, set_value};
     struct fc_topology_fault error = {{0}};
-    struct fc_buf scratch = {0};
+    struct fc_buf scratch = {};
     text = correct_types(text, &scratch);
     enum fc_err err = fc_buf_check(&scratch);
     if (err == FC_OK)

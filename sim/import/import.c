@@ -47,7 +47,7 @@ static void reject_unsupported_format(struct fc_builder *builder, struct fc_span
     struct fc_span content = skip_comments(text), head = fc_span_head(content, HEAD_BYTES);
     bool dot = fc_ascii_begins(content, "graph ") || fc_ascii_begins(content, "digraph") ||
                fc_ascii_begins(content, "strict ");
-    const char *name = NULL;
+    const char *name = nullptr;
     if (dot && !is_gml(content) && fc_span_contains(head, "{"))
         name = "Graphviz DOT";
     else if (fc_ascii_begins(content, "*Vertices") || fc_ascii_begins(content, "*Network"))
@@ -151,7 +151,7 @@ static void check_and_index(struct fc_builder *builder)
     struct fc_topology *out = builder->out;
     struct fc_topology_fault error = {{0}};
     uint32_t components = 1, largest_size = 0;
-    bool *in_largest = NULL;
+    bool *in_largest = nullptr;
     enum fc_err err = fc_topology_index(out, &error);
     /* Count the connected components, and find out which nodes are in the largest. */
     if (err == FC_OK && !out->whole)
@@ -178,7 +178,7 @@ enum fc_err fc_import_bytes(struct fc_span bytes, const char *name,
 {
     struct fc_builder builder = {.file = name, .out = out, .fault = error};
     struct fc_buf scratch[2] = {{0}};
-    *out = (struct fc_topology){0};
+    *out = (struct fc_topology){};
     builder.err = fc_import_settings(options, &builder.settings, error);
 
     struct fc_span text = fc_input_text(&builder, bytes, scratch);
@@ -204,8 +204,8 @@ enum fc_err fc_import_bytes(struct fc_span bytes, const char *name,
 enum fc_err fc_import_file(const char *path, const struct fc_import_options *options, uint64_t seed,
                            struct fc_topology *out, struct fc_topology_fault *error)
 {
-    struct fc_buf bytes = {0};
-    *out = (struct fc_topology){0};
+    struct fc_buf bytes = {};
+    *out = (struct fc_topology){};
     enum fc_err err = fc_input_read(path, &bytes, error);
     if (err == FC_OK)
         err = fc_import_bytes(fc_buf_span(&bytes), path, options, seed, out, error);

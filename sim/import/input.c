@@ -40,7 +40,7 @@ static enum fc_err decompress(struct fc_buf *bytes)
 {
     struct archive *archive = archive_read_new();
     struct archive_entry *entry;
-    struct fc_buf plain = {0};
+    struct fc_buf plain = {};
     enum fc_err err = FC_E_FORMAT;
     if (!archive)
         return FC_E_NOMEM;
@@ -112,7 +112,7 @@ static struct fc_span from_windows_1252(struct fc_builder *builder, struct fc_sp
     } from = {text.data};
     size_t left = text.len, space = 3 * text.len; /* a byte becomes at most three */
     char *to = (char *)fc_buf_extend(out, space);
-    if (!fc_builder_check_alloc(builder, to != NULL))
+    if (!fc_builder_check_alloc(builder, to != nullptr))
         return text;
     iconv_t converter = iconv_open("UTF-8", "WINDOWS-1252");
     if ((intptr_t)converter != -1) {
@@ -130,7 +130,7 @@ static struct fc_span from_windows_1252(struct fc_builder *builder, struct fc_sp
 struct fc_span fc_input_text(struct fc_builder *builder, struct fc_span bytes,
                              struct fc_buf scratch[2])
 {
-    struct fc_span text = {0};
+    struct fc_span text = {};
     size_t bom_len;
     reject_archive(builder, bytes);
     /* fc_decode removes any byte order mark, and converts UTF-16 to UTF-8. */
@@ -141,7 +141,8 @@ struct fc_span fc_input_text(struct fc_builder *builder, struct fc_span bytes,
 
     /* An XML declaration may name the encoding. If it names a legacy one, and the bytes show no
      * sign of Unicode, the XML parser does the decoding. */
-    const uint8_t *end = fc_ascii_begins(text, "<?xml") ? memchr(text.data, '>', text.len) : NULL;
+    const uint8_t *end =
+        fc_ascii_begins(text, "<?xml") ? memchr(text.data, '>', text.len) : nullptr;
     if (end) {
         struct fc_span declaration = fc_span(text.data, (size_t)(end + 1 - text.data));
         bool no_unicode_signs = fc_encoding_of(bytes, &bom_len) == FC_ENCODING_UTF8 && bom_len == 0;

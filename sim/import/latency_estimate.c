@@ -132,7 +132,7 @@ static void estimate_all(struct fc_builder *builder, const struct layout *layout
 {
     const struct fc_topology *out = builder->out;
     const struct fc_latency *latency = &builder->settings.latency;
-    uint64_t counts[SOURCES] = {0}, edge_count = out->edge_count;
+    uint64_t counts[SOURCES] = {}, edge_count = out->edge_count;
     const char *example[SOURCES] = {"", "", "", ""};
     for (size_t i = 0; i < edge_count; i++) {
         const struct fc_site *a = &out->sites[out->edges[i].a], *b = &out->sites[out->edges[i].b];

@@ -47,7 +47,7 @@ static struct shape find_shape(struct fc_span text, const char *separator)
 {
     /* `first_row` stays on the first row, while `table` goes on to read the others. */
     struct fc_delimited_reader first_row = {text, separator}, table = {text, separator};
-    struct shape shape = {0};
+    struct shape shape = {};
     /* `widest` is the largest number of fields in any row after the first. */
     size_t first_row_fields = 0, widest = 0;
     if (fc_delimited_next_row(&first_row) && fc_delimited_next_row(&table))

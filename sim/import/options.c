@@ -56,20 +56,21 @@ static const char *parse_option(enum fc_import_option option, const char *value,
     if (option == FC_IMPORT_FORMAT) {
         int index = fc_span_index(fc_span_str(value), fc_format_names);
         out->format = index < 0 ? FC_FORMAT_AUTO : (enum fc_format)index;
-        return index < 0 ? FORMATS : NULL;
+        return index < 0 ? FORMATS : nullptr;
     }
     if (option == FC_IMPORT_LATENCY_UNIT) {
         out->unit[FC_ROLE_LATENCY] = fc_attribute_parse_unit(FC_ROLE_LATENCY, value);
-        return out->unit[FC_ROLE_LATENCY] > 0 ? NULL : "ns, us, ms or s";
+        return out->unit[FC_ROLE_LATENCY] > 0 ? nullptr : "ns, us, ms or s";
     }
     if (option == FC_IMPORT_BANDWIDTH_UNIT) {
         out->unit[FC_ROLE_BANDWIDTH] = fc_attribute_parse_unit(FC_ROLE_BANDWIDTH, value);
-        return out->unit[FC_ROLE_BANDWIDTH] > 0 ? NULL : "a unit like bit/s, Mbit/s or Gbit/s";
+        return out->unit[FC_ROLE_BANDWIDTH] > 0 ? nullptr : "a unit like bit/s, Mbit/s or Gbit/s";
     }
     if (option == FC_IMPORT_ROUND_TRIP) {
         bool yes = strcmp(value, "yes") == 0 || strcmp(value, "true") == 0;
         out->round_trip = yes ? FC_YES : FC_NO;
-        return yes || strcmp(value, "no") == 0 || strcmp(value, "false") == 0 ? NULL : "yes or no";
+        return yes || strcmp(value, "no") == 0 || strcmp(value, "false") == 0 ? nullptr
+                                                                              : "yes or no";
     }
     if (option == FC_IMPORT_SEPARATOR)
         out->separator = parse_separator(value);
@@ -77,7 +78,7 @@ static const char *parse_option(enum fc_import_option option, const char *value,
         out->attribute[FC_ROLE_LATENCY] = value;
     else
         out->attribute[FC_ROLE_BANDWIDTH] = value;
-    return NULL;
+    return nullptr;
 }
 
 enum fc_err fc_import_settings(const struct fc_import_options *options,
@@ -88,7 +89,7 @@ enum fc_err fc_import_settings(const struct fc_import_options *options,
      * come from the map by default. Only `spec.latency` is used. */
     struct fc_topology_spec spec;
     fc_topology_spec_init(&spec, FC_TOPOLOGY_TWO_TIER);
-    *out = (struct fc_import_settings){0};
+    *out = (struct fc_import_settings){};
     for (int i = 0; options && i < FC_IMPORT_OPTIONS; i++) {
         const char *value = options->values[i], *key = fc_import_params[i].key;
         if (!*value)

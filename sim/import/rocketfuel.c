@@ -42,7 +42,7 @@ bool fc_import_is_rocketfuel(struct fc_span text)
  * are taken to be a US state. */
 static void set_country(struct fc_builder *builder, uint32_t node, struct fc_span location)
 {
-    const uint8_t *comma = location.len > 0 ? memrchr(location.data, ',', location.len) : NULL;
+    const uint8_t *comma = location.len > 0 ? memrchr(location.data, ',', location.len) : nullptr;
     char words[64];
     if (!comma)
         return;

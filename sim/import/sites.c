@@ -67,7 +67,7 @@ static void name_sites(struct fc_builder *builder, struct fc_hash_map *names)
     uint64_t changed = 0, renamed = 0;
     const char *changed_example = "", *renamed_example = "";
     uint32_t *suffixes_used = calloc(builder->node_count, sizeof *suffixes_used);
-    if (!fc_builder_check_alloc(builder, suffixes_used != NULL))
+    if (!fc_builder_check_alloc(builder, suffixes_used != nullptr))
         return;
 
     for (uint32_t i = 0; i < builder->node_count; i++) {
@@ -106,7 +106,7 @@ static void find_hubs(struct fc_builder *builder, const struct fc_hash_map *name
 {
     for (size_t i = 0; i < builder->node_count && builder->err == FC_OK; i++) {
         const char *hub = text_of(builder, i, FC_ROLE_HUB);
-        const uint32_t *found = hub ? fc_hash_map_get(names, fc_span_str(hub)) : NULL;
+        const uint32_t *found = hub ? fc_hash_map_get(names, fc_span_str(hub)) : nullptr;
         builder->out->sites[i].hub = found ? *found : FC_TOPOLOGY_NONE;
         if (hub && !found)
             fc_builder_fail(builder, FC_E_FORMAT, "node '%s': there is no hub '%.60s'",
@@ -169,7 +169,7 @@ static void find_country(const char *text, char code[4])
 
 static void find_countries(struct fc_builder *builder)
 {
-    struct fc_hash_map cache = {0}; /* a cache, because a search by name is slow */
+    struct fc_hash_map cache = {}; /* a cache, because a search by name is slow */
     uint64_t unknown = 0, absent = 0;
     const char *example = "";
     for (size_t i = 0; i < builder->node_count && builder->err == FC_OK; i++) {
@@ -259,13 +259,13 @@ static void place_sites(struct fc_builder *builder)
 void fc_import_build_sites(struct fc_builder *builder)
 {
     struct fc_topology *out = builder->out;
-    struct fc_hash_map names = {0};
+    struct fc_hash_map names = {};
     if (builder->node_count == 0)
         fc_builder_fail(builder, FC_E_FORMAT, "the topology has no nodes");
     if (builder->err != FC_OK)
         return;
     out->sites = calloc(builder->node_count, sizeof *out->sites);
-    if (!fc_builder_check_alloc(builder, out->sites != NULL))
+    if (!fc_builder_check_alloc(builder, out->sites != nullptr))
         return;
     out->node_count = (uint32_t)builder->node_count;
 

@@ -212,8 +212,8 @@ static void on_text(void *ctx, const char *text, int len)
 
 void fc_import_read_sndlib_xml(struct fc_builder *builder, struct fc_span text)
 {
-    struct reader reader = {builder, XML_ParserCreate(NULL)};
-    if (!fc_builder_check_alloc(builder, reader.parser != NULL))
+    struct reader reader = {builder, XML_ParserCreate(nullptr)};
+    if (!fc_builder_check_alloc(builder, reader.parser != nullptr))
         return;
     builder->directed = FC_NO;
     XML_SetUserData(reader.parser, &reader);

@@ -216,7 +216,7 @@ void fc_import_convert_units(struct fc_builder *builder)
     if (builder->err != FC_OK)
         return;
     struct unitless_stats *all_stats = calloc(builder->attribute_count + 1, sizeof *all_stats);
-    if (!fc_builder_check_alloc(builder, all_stats != NULL))
+    if (!fc_builder_check_alloc(builder, all_stats != nullptr))
         return;
 
     choose_latency(builder);

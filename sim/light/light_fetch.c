@@ -28,7 +28,7 @@ static const struct fc_light_peer *find_open_peer(const struct fc_light_node *no
     const struct fc_light_peer *peer = fc_light_peer_find(node, index);
     if (peer && fc_light_peer_is_open(peer))
         return peer;
-    return NULL;
+    return nullptr;
 }
 
 static void send_short(struct fc_light_node *node, const struct fc_light_peer *peer,
@@ -59,7 +59,7 @@ void fc_light_offer(struct fc_light_node *node, uint32_t delta, uint32_t from, u
 /* Requests the delta from the first peer that has offered it, unless it is awaited already. */
 static void request(struct fc_light_node *node, uint32_t delta)
 {
-    struct fc_light_offer *first = NULL;
+    struct fc_light_offer *first = nullptr;
     for (uint32_t i = 0; i < node->offer_count; i++) {
         struct fc_light_offer *offer = &node->offers[i];
         if (offer->delta != delta)

@@ -9,8 +9,8 @@
 #define KEY_INVERSE 0x0e8b2f51u
 #define ID_FACTOR   0x9e3779b97f4a7c15u
 #define ID_INVERSE  0xf1de83e19937733du
-_Static_assert((uint32_t)(KEY_FACTOR * KEY_INVERSE) == 1, "one undoes the other");
-_Static_assert((uint64_t)(ID_FACTOR * ID_INVERSE) == 1, "one undoes the other");
+static_assert((uint32_t)(KEY_FACTOR * KEY_INVERSE) == 1, "one undoes the other");
+static_assert((uint64_t)(ID_FACTOR * ID_INVERSE) == 1, "one undoes the other");
 
 struct fc_key fc_light_key(uint32_t node)
 {

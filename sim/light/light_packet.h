@@ -11,8 +11,8 @@
 
 /* The start of a packet's bytes; the module's data follows, aligned for any type. */
 struct fc_light_packet {
-    _Alignas(max_align_t) uint8_t kind; /* FC_LIGHT_SAYS_CONTROL or FC_LIGHT_SAYS_PART */
-    uint32_t protocol;                  /* a hash of the sending module's name */
+    alignas(max_align_t) uint8_t kind; /* FC_LIGHT_SAYS_CONTROL or FC_LIGHT_SAYS_PART */
+    uint32_t protocol;                 /* a hash of the sending module's name */
     /* These are copied from the module's struct fedcat_packet. `message` is the number of a delta,
      * and `size` is the number of bytes on the wire. */
     uint32_t type, message, part, size;

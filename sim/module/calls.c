@@ -36,7 +36,7 @@ static bool require_light_node(struct fc_module_node *node, const char *call)
 {
     if (!node->light)
         fc_module_fail(node, "%s needs light nodes; set federation.kind: light", call);
-    return node->light != NULL;
+    return node->light != nullptr;
 }
 
 static bool require_valid_peer(struct fc_module_node *node, const char *call, uint32_t peer)
@@ -128,14 +128,14 @@ static bool send_on_full_node(struct fc_module_node *node, uint32_t peer,
 
 static bool require_valid_packet(struct fc_module_node *node, const struct fedcat_packet *packet)
 {
-    const char *problem = NULL;
+    const char *problem = nullptr;
     if (packet->kind != FEDCAT_CONTROL && !require_published(node, "fedcat_send", packet->message))
         return false;
     if ((unsigned)packet->kind > FEDCAT_WHOLE)
         problem = "the kind must be FEDCAT_CONTROL, FEDCAT_PART or FEDCAT_WHOLE";
     else if (packet->kind == FEDCAT_WHOLE)
         problem = fc_light_holds(node->light, packet->message)
-                      ? NULL
+                      ? nullptr
                       : "the node does not have the message that it sends";
     else if (packet->size == 0)
         problem = "the packet's size is 0; set it to the bytes on the wire";

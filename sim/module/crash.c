@@ -71,7 +71,7 @@ static void on_signal(int number, siginfo_t *info, void *context)
         index++;
     if (call)
         report_crash(call, index);
-    sigaction(number, &previous_actions[index], NULL);
+    sigaction(number, &previous_actions[index], nullptr);
     /* A signal from kill() or abort(), or a trap, would not recur by itself. */
     if (info->si_code <= 0 || number == SIGTRAP)
         (void)raise(number);
@@ -82,8 +82,8 @@ static void install_handlers(void)
 {
     static char memory[1 << 16];
     stack_t stack;
-    if (sigaltstack(NULL, &stack) == 0 && (stack.ss_flags & SS_DISABLE))
-        sigaltstack(&(stack_t){.ss_sp = memory, .ss_size = sizeof memory}, NULL);
+    if (sigaltstack(nullptr, &stack) == 0 && (stack.ss_flags & SS_DISABLE))
+        sigaltstack(&(stack_t){.ss_sp = memory, .ss_size = sizeof memory}, nullptr);
     struct sigaction action = {.sa_sigaction = on_signal, .sa_flags = SA_SIGINFO | SA_ONSTACK};
     sigemptyset(&action.sa_mask);
     for (size_t i = 0; i < SIGNALS; i++)

@@ -10,7 +10,7 @@
 
 enum { TIMERS_PER_TICK_MAX = 1000000 }; /* more are taken for an endless loop */
 
-static const struct fedcat_protocol no_callbacks = {0};
+static const struct fedcat_protocol no_callbacks = {};
 
 /* Calls a function of the node's module, so that a crash in it is reported. */
 #define CALL(node, callback, ...)                                                                  \
@@ -73,7 +73,7 @@ static void on_packet(struct fc_spread *spread, uint32_t from, struct fc_span by
         .message = header.message,
         .part = header.part,
         .size = header.size,
-        .data = bytes.len > sizeof header ? bytes.data + sizeof header : NULL,
+        .data = bytes.len > sizeof header ? bytes.data + sizeof header : nullptr,
         .data_size = (uint32_t)(bytes.len - sizeof header)};
     /* Remember the hop count of a message that is still being assembled. `hops` is indexed by the
      * low byte of the message's number. */
@@ -87,7 +87,7 @@ static enum fc_err create(const struct fc_spread_host *spread, struct fc_spread 
     struct fc_module_host *host = spread->ops->ctx;
     struct fc_module_node *node = calloc(1, sizeof *node);
     size_t state_size = host->module.protocol->state_size;
-    void *state = state_size > 0 ? calloc(1, state_size) : NULL;
+    void *state = state_size > 0 ? calloc(1, state_size) : nullptr;
     if (!node || (state_size > 0 && !state)) {
         free(node);
         free(state);
@@ -97,7 +97,7 @@ static enum fc_err create(const struct fc_spread_host *spread, struct fc_spread 
     node->host = host;
     node->spread = *spread;
     /* A light node passes itself as the context of its callbacks. */
-    node->light = node->queue.node = host->config.light ? spread->ctx : NULL;
+    node->light = node->queue.node = host->config.light ? spread->ctx : nullptr;
     node->public =
         (struct fedcat_node){.state = state,
                              .param = host->module.param,
@@ -165,7 +165,7 @@ static void on_accepted(struct fc_spread *spread, const struct fc_arrival *arriv
     node->arrival = arrival;
     if (protocol->on_message)
         CALL(node, on_message, &node->public, message, find_or_add_peer(node, from));
-    node->arrival = NULL;
+    node->arrival = nullptr;
 }
 
 static void on_duplicate(struct fc_spread *spread, const struct fc_arrival *arrival,

@@ -46,7 +46,7 @@ const struct fedcat_protocol *fc_module_shipped(const char *name)
     for (size_t i = 0; i < sizeof shipped / sizeof shipped[0]; i++)
         if (strcmp(shipped[i]->name, name) == 0)
             return shipped[i];
-    return NULL;
+    return nullptr;
 }
 
 static const char *confined_to;
@@ -75,7 +75,7 @@ const struct fedcat_protocol *fc_module_open(const char *path, struct fc_error *
         fc_error_set(error, FC_E_FORMAT, "%.150s %s", path,
                      confined_to[0] ? "is not a file of the archive"
                                     : "is native code, which needs --run-modules");
-        return NULL;
+        return nullptr;
     }
 
     /* dlopen searches the system's directories for a name without a slash. */
@@ -85,7 +85,7 @@ const struct fedcat_protocol *fc_module_open(const char *path, struct fc_error *
     if (!handle) {
         fc_error_set(error, FC_E_FORMAT,
                      "%.200s; build it with: cc -shared -fPIC -o NAME.so NAME.c", dlerror());
-        return NULL;
+        return nullptr;
     }
 
     const struct fedcat_protocol *protocol = dlsym(handle, "fedcat_module");
@@ -101,7 +101,7 @@ const struct fedcat_protocol *fc_module_open(const char *path, struct fc_error *
             "%.120s has ABI version %u, but this program needs %u; set .abi = FEDCAT_MODULE_ABI "
             "and compile it with this version's fedcat_module.h",
             path, protocol->abi, FEDCAT_MODULE_ABI);
-    return protocol && protocol->abi == FEDCAT_MODULE_ABI ? protocol : NULL;
+    return protocol && protocol->abi == FEDCAT_MODULE_ABI ? protocol : nullptr;
 }
 
 /* Checks that the last of `count` names is valid, and differs from the others. */

@@ -36,7 +36,7 @@ bool fc_send_queue_add(struct fc_send_queue *queue, const struct fc_queued_packe
 
     if (!fc_list_room(queue->items, queue->count, queue->cap))
         abort();
-    void *copy = NULL;
+    void *copy = nullptr;
     if (packet->data_size > 0) {
         copy = malloc(packet->data_size);
         assert(copy);

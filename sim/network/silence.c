@@ -40,7 +40,7 @@ static void begin_silence(struct fc_network *network, uint32_t index)
     while (network->backlog_count <= index) {
         if (!fc_list_room_of(network->backlogs, network->backlog_count))
             abort();
-        network->backlogs[network->backlog_count++] = (struct fc_network_backlog){0};
+        network->backlogs[network->backlog_count++] = (struct fc_network_backlog){};
     }
 
     ends[0].silent = true;
@@ -64,7 +64,7 @@ static void begin_silence(struct fc_network *network, uint32_t index)
 static struct fc_network_backlog end_silence(struct fc_network *network, uint32_t index)
 {
     struct fc_network_backlog backlog = network->backlogs[index];
-    network->backlogs[index] = (struct fc_network_backlog){0};
+    network->backlogs[index] = (struct fc_network_backlog){};
     network->links[index].end[0].silent = false;
     return backlog;
 }
@@ -92,7 +92,7 @@ struct fc_network_backlog fc_network_on_silence(struct fc_network *network,
                                                 const struct fc_happening *event)
 {
     const struct fc_network_end *ends = network->links[event->link].end;
-    const struct fc_network_backlog *backlog = &network->backlogs[event->link], none = {0};
+    const struct fc_network_backlog *backlog = &network->backlogs[event->link], none = {};
     if (!ends[0].silent || backlog->serial != event->number)
         return none; /* a timer of an earlier silence */
     if (event->kind == FC_HAPPENS_TIMEOUT) {

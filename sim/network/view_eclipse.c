@@ -30,7 +30,7 @@ struct fc_view {
     uint64_t turn, poll_at_us; /* the number of the next target, and when to look for it */
 };
 
-static _Thread_local struct fc_view_eclipse_config next_config;
+static thread_local struct fc_view_eclipse_config next_config;
 
 static bool is_victim(const struct fc_view *view, const struct fc_key *key)
 {
@@ -123,7 +123,7 @@ static void host_limit(void *ctx, const char *code, uint64_t value)
 static enum fc_err create(const struct fc_view_host *host, struct fc_view **out)
 {
     struct fc_view *view = calloc(1, sizeof *view);
-    *out = NULL;
+    *out = nullptr;
     if (!view)
         return FC_E_NOMEM;
     view->config = next_config;
@@ -141,7 +141,7 @@ static enum fc_err create(const struct fc_view_host *host, struct fc_view **out)
                                        .round_trip_us = host_round_trip_us,
                                        .punish = host_punish,
                                        .random = host_random,
-                                       .limit = host->limit ? host_limit : NULL,
+                                       .limit = host->limit ? host_limit : nullptr,
                                        .self = host->self,
                                        .active_max = host->active_max,
                                        .bootstrap = host->bootstrap,

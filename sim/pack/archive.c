@@ -42,7 +42,7 @@ struct fc_archive *fc_archive_create(const char *path)
     if (err != FC_OK) {
         (void)fc_fail_file(path, err);
         free(archive);
-        return NULL;
+        return nullptr;
     }
 
     const char *slash = strrchr(path, '/'), *name = slash ? slash + 1 : path;
@@ -59,7 +59,7 @@ struct fc_archive *fc_archive_create(const char *path)
     /* Without times, the same results give the same bytes. */
     if (tar && archive_write_set_format_pax_restricted(tar) == ARCHIVE_OK &&
         archive_write_add_filter_gzip(tar) == ARCHIVE_OK &&
-        archive_write_set_filter_option(tar, "gzip", "timestamp", NULL) == ARCHIVE_OK &&
+        archive_write_set_filter_option(tar, "gzip", "timestamp", nullptr) == ARCHIVE_OK &&
         archive_write_set_bytes_in_last_block(tar, 1) == ARCHIVE_OK &&
         archive_write_open_FILE(tar, archive->file.draft.stream) == ARCHIVE_OK)
         return archive;
@@ -69,7 +69,7 @@ struct fc_archive *fc_archive_create(const char *path)
     else
         (void)fc_fail_memory();
     (void)fc_archive_close(archive, false);
-    return NULL;
+    return nullptr;
 }
 
 static bool put_file(struct fc_archive *archive, const char *name, struct fc_span bytes)

@@ -78,7 +78,7 @@ static bool pack_file(struct fc_archive *archive, const char *folder, const char
                       struct fc_strings *names, uint32_t *index)
 {
     char base[100], name[200];
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     fc_archive_portable_name(base_name(path), base, sizeof base);
     snprintf(name, sizeof name, "%s/%s", folder, base);
     enum fc_err err = fc_file_read(path, FC_STUDY_FILE_BYTES_MAX, &bytes);
@@ -106,7 +106,7 @@ static const char *recorded_checksum(const struct fc_run_row *row, const char *p
         if (input_path && strcmp(input_path, path) == 0)
             return fc_json_get_text(fc_json_at(inputs, i), "sha256");
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Finds the file that the run read, and sets `input->new_path` to it. The file may have moved
@@ -209,7 +209,7 @@ static bool pack_scenario(struct pack *pack, const char *name, struct fc_span ya
     struct fc_scenario_source source = {row->path, false, &error};
     struct fc_scenario scenario;
     struct fc_yaml_node root;
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     bool ok = fc_scenario_read_text(&source, "packed", yaml, &root, &scenario) == FC_OK ||
               fc_fail("%s", error.text);
     fc_yaml_finish(&root);
@@ -222,7 +222,7 @@ static bool pack_scenario(struct pack *pack, const char *name, struct fc_span ya
     if (ok)
         fc_scenario_write(&scenario, &text);
     ok = ok && add_buffer(pack, name, &text);
-    pack->row = NULL;
+    pack->row = nullptr;
     fc_scenario_finish(&scenario);
     return ok;
 }
@@ -237,7 +237,7 @@ static bool store_base_scenario(struct pack *pack, uint32_t sweep, const char *y
     if (sweep == pack->base_count) {
         if (!fc_list_room_of(pack->bases, pack->base_count))
             return false;
-        pack->bases[pack->base_count++] = NULL;
+        pack->bases[pack->base_count++] = nullptr;
     }
     if (yaml && !pack->bases[sweep])
         pack->bases[sweep] = strdup(yaml);
@@ -283,7 +283,7 @@ static int by_sweep_and_run(const void *a, const void *b)
 
 static bool read_folder_scenario(struct pack *pack)
 {
-    struct fc_buf yaml = {0};
+    struct fc_buf yaml = {};
     char *path = fc_path_join(pack->spec->results[0], "scenario.yaml");
     enum fc_err err = path ? fc_file_read(path, FC_SCENARIO_BYTES_MAX, &yaml) : FC_E_NOMEM;
     fc_buf_append(&yaml, "", 1);
@@ -345,10 +345,10 @@ static bool identify_setting(uint32_t sweep, const struct fc_run_row *row, struc
 static bool add_run(struct pack *pack, const struct stored_row *stored,
                     struct fc_buf *previous_setting)
 {
-    struct fc_json_value *json = NULL;
-    struct fc_buf setting = {0};
+    struct fc_json_value *json = nullptr;
+    struct fc_buf setting = {};
     char name[48];
-    bool ok = fc_json_parse(fc_span_str(stored->text), &json, NULL) == FC_OK;
+    bool ok = fc_json_parse(fc_span_str(stored->text), &json, nullptr) == FC_OK;
     struct fc_run_row row = {
         .path = stored->path, .json = json, .sweep = fc_json_get(json, "sweep")};
     if (!ok || !identify_setting(stored->sweep, &row, &setting))
@@ -358,7 +358,7 @@ static bool add_run(struct pack *pack, const struct stored_row *stored,
     if (is_new)
         pack->scenario_count++;
     snprintf(name, sizeof name, "scenarios/%u.yaml", pack->scenario_count);
-    fc_json_text(pack->manifest, NULL, name);
+    fc_json_text(pack->manifest, nullptr, name);
     if (is_new)
         ok = pack_scenario(pack, name, fc_span_str(pack->bases[stored->sweep]), &row);
 
@@ -370,7 +370,7 @@ static bool add_run(struct pack *pack, const struct stored_row *stored,
 
 static bool add_runs(struct pack *pack)
 {
-    struct fc_buf setting = {0}, lines = {0};
+    struct fc_buf setting = {}, lines = {};
     bool ok = true;
     fc_json_array(pack->manifest, "scenarios");
     for (uint32_t i = 0; ok && i < pack->row_count; i++) {
@@ -414,7 +414,7 @@ static void list_names(struct fc_buf *out, const char *heading, const struct fc_
 
 static bool add_readme(struct pack *pack)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     char line[256];
     fc_buf_format(&text, "# Simulation results\n\nRuns: %u. Settings: %u.\n", pack->row_count,
                   pack->scenario_count);
@@ -445,15 +445,15 @@ static void put_names(struct fc_json *json, const char *key, const struct fc_str
 {
     fc_json_array(json, key);
     for (uint32_t i = 0; i < names->count; i++)
-        fc_json_text(json, NULL, names->list[i]);
+        fc_json_text(json, nullptr, names->list[i]);
     fc_json_end(json);
 }
 
 static bool write_contents(struct pack *pack)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     uint32_t index;
-    fc_json_object(pack->manifest, NULL);
+    fc_json_object(pack->manifest, nullptr);
     fc_json_uint(pack->manifest, "format", FC_ARCHIVE_FORMAT);
     put_names(pack->manifest, "builds", &pack->builds);
     if (!add_runs(pack) || (pack->is_folder && !add_folder(pack)))
@@ -513,7 +513,7 @@ bool fc_pack(const struct fc_pack_spec *spec)
         bool complete = write_contents(&pack);
         ok = fc_archive_close(pack.archive, complete);
     }
-    fc_module_confine(NULL);
+    fc_module_confine(nullptr);
     if (ok)
         print_outcome(&pack);
     pack_finish(&pack);

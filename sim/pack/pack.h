@@ -4,7 +4,6 @@
 #ifndef FC_SIM_STUDY_PACK_H
 #define FC_SIM_STUDY_PACK_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct fc_pack_spec {

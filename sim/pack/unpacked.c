@@ -19,20 +19,20 @@ static char *name_inside(const struct fc_unpacked_results *unpacked, const char 
 {
     struct stat info;
     size_t len = strlen(unpacked->real_folder);
-    char *real = path ? realpath(path, NULL) : NULL;
+    char *real = path ? realpath(path, nullptr) : nullptr;
     if (real && strncmp(real, unpacked->real_folder, len) == 0 && real[len] == '/' &&
         stat(real, &info) == 0 && S_ISREG(info.st_mode))
         return memmove(real, real + len + 1, strlen(real + len + 1) + 1); /* strips the folder */
     free(real);
-    return NULL;
+    return nullptr;
 }
 
 /* Checks that SHA256SUMS lists the file that the path leads to. */
 static bool check_covered(const struct fc_unpacked_results *unpacked, const char *path)
 {
-    char *name = name_inside(unpacked, path), *line = NULL;
+    char *name = name_inside(unpacked, path), *line = nullptr;
     if (name && asprintf(&line, "  %s\n", name) < 0)
-        line = NULL;
+        line = nullptr;
     bool covered = line && strstr((const char *)unpacked->sums.data, line);
     free(line);
     free(name);
@@ -41,8 +41,8 @@ static bool check_covered(const struct fc_unpacked_results *unpacked, const char
 
 static bool verify_line(const struct fc_unpacked_results *unpacked, const char *line, size_t len)
 {
-    char *name = len > NAME_OFFSET ? strndup(line + NAME_OFFSET, len - NAME_OFFSET) : NULL;
-    char *path = name ? fc_path_join(unpacked->folder, name) : NULL;
+    char *name = len > NAME_OFFSET ? strndup(line + NAME_OFFSET, len - NAME_OFFSET) : nullptr;
+    char *path = name ? fc_path_join(unpacked->folder, name) : nullptr;
     char *inside = name_inside(unpacked, path);
     struct fc_checksum sum;
     bool ok = false;
@@ -100,10 +100,10 @@ bool fc_unpacked_read(const struct fc_unpacked_results *unpacked, const char *na
 
 static bool read_manifest(struct fc_unpacked_results *unpacked)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     uint64_t format = 0;
     bool ok = fc_unpacked_read(unpacked, "manifest.json", &text);
-    if (ok && (fc_json_parse(fc_buf_span(&text), &unpacked->manifest, NULL) != FC_OK ||
+    if (ok && (fc_json_parse(fc_buf_span(&text), &unpacked->manifest, nullptr) != FC_OK ||
                fc_json_get_uint(unpacked->manifest, "format", &format) != FC_OK))
         ok = fc_fail("the archive is damaged: manifest.json is invalid");
     fc_buf_finish(&text);
@@ -131,7 +131,7 @@ static bool store_row(void *ctx, const struct fc_run_row *row)
 
 bool fc_unpacked_open(const char *folder, struct fc_unpacked_results *out)
 {
-    *out = (struct fc_unpacked_results){.folder = folder, .real_folder = realpath(folder, NULL)};
+    *out = (struct fc_unpacked_results){.folder = folder, .real_folder = realpath(folder, nullptr)};
     if (!out->real_folder)
         return fc_fail_file(folder, FC_E_IO);
     char *path = fc_path_join(folder, "runs.jsonl");
@@ -157,7 +157,7 @@ bool fc_unpacked_scenario(const struct fc_unpacked_results *unpacked, uint32_t r
     struct fc_error error = {.text = "out of memory"};
     struct fc_unpacked_results borrowed = *unpacked; /* the callback's context is not const */
     char *path = fc_path_join(unpacked->folder, fc_unpacked_scenario_name(unpacked, row));
-    *out = (struct fc_scenario){0};
+    *out = (struct fc_scenario){};
     bool ok = check_covered(unpacked, path);
     if (ok && fc_scenario_load(path, out, &error) != FC_OK)
         ok = fc_fail("%s", error.text);

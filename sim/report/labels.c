@@ -177,12 +177,12 @@ static const struct fc_measure_info *find_info(const char *name, bool of_class)
     for (int i = 0; i < FC_MEASURE_COUNT; i++)
         if (strcmp(fc_measure_info((enum fc_measure)i)->name, name) == 0)
             return fc_measure_info((enum fc_measure)i);
-    return NULL;
+    return nullptr;
 }
 
 struct fc_measure_label fc_label_of_measure(const char *name)
 {
-    struct fc_measure_label label = {0};
+    struct fc_measure_label label = {};
     /* A class's measure is named "classes.CLASS.MEASURE". */
     bool of_class = fnmatch("classes.*.*", name, 0) == 0;
     const char *base_name = of_class ? strrchr(name, '.') + 1 : name;
@@ -232,7 +232,7 @@ void fc_class_names_add(struct fc_class_names *names, const struct fc_summary *r
 void fc_label_name_class(const char *key, const struct fc_class_names *names,
                          char out[FC_LABEL_SIZE])
 {
-    char *rest = NULL;
+    char *rest = nullptr;
     unsigned long index = FC_SUMMARY_CLASSES_MAX;
     if (fnmatch("classes.[0-9]*", key, 0) == 0)
         index = strtoul(strchr(key, '.') + 1, &rest, 10);
@@ -251,7 +251,7 @@ struct fc_measure_label fc_label_of_key(const char *key, const struct fc_class_n
      * `field`. */
     bool of_class = sscanf(named, "classes.%31[^.].%63s", class, field) >= 1;
     /* A module names its own parameters, so a pattern such as "*.view" must not apply to them. */
-    const char *text = fnmatch("modules.*", key, 0) == 0 ? NULL : look_up(keys, key);
+    const char *text = fnmatch("modules.*", key, 0) == 0 ? nullptr : look_up(keys, key);
     /* These section names are left out of labels. */
     if (fnmatch("@(federation|links|modules).*", key, FNM_EXTMATCH) == 0)
         key = strchr(key, '.') + 1;
@@ -273,5 +273,5 @@ const char *fc_label_traffic_note(const struct fc_summary *run)
     if (light)
         return "Light nodes omit the signatures, handshakes, pings and catch-up traffic of "
                "full nodes.";
-    return NULL;
+    return nullptr;
 }

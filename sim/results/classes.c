@@ -41,7 +41,7 @@ void fc_results_member(struct fc_results *results, uint32_t node,
                        const struct fc_results_member *member)
 {
     struct fc_result_node *state = &results->nodes[node];
-    state->class = member->class < results->class_count ? results->classes[member->class] : NULL;
+    state->class = member->class < results->class_count ? results->classes[member->class] : nullptr;
     state->up_bps = member->up_bps;
     state->down_bps = member->down_bps;
     state->verify_us = member->verify_us;

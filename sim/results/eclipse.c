@@ -39,7 +39,7 @@ void fc_results_eclipse(struct fc_results *results, const struct fc_eclipse_row 
 
 static void put_peers(const struct fc_eclipse_row *row, struct fc_buf *out)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     for (uint32_t i = 0; i < row->peer_count; i++)
         fc_buf_format(&text, "%s%u", i == 0 ? "" : " ", row->peers[i]);
     fc_csv_span(out, fc_buf_span(&text));

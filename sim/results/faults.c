@@ -75,7 +75,7 @@ void fc_results_fault_rows(const struct fc_results *results, uint32_t *next, str
         const struct fc_result_fault *fault = &results->faults[*next];
         const bool has_ended = fault->recovery != FC_RESULTS_NONE;
         const bool has_spread = fault->decisions > 0 && fault->decisions_spread == fault->decisions;
-        struct fc_recovery recovery = {0};
+        struct fc_recovery recovery = {};
         if (has_ended)
             recovery = results->recoveries.list[fault->recovery];
 

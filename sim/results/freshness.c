@@ -249,7 +249,7 @@ static double age_max_of(const struct fc_freshness_counts *counts)
 
 void fc_freshness_summarize(const struct fc_results *results, struct fc_summary *summary)
 {
-    struct fc_freshness_counts all = {0}, domestic = {0}, by_class[FC_SUMMARY_CLASSES_MAX] = {0};
+    struct fc_freshness_counts all = {}, domestic = {}, by_class[FC_SUMMARY_CLASSES_MAX] = {};
     for (uint32_t i = 0; i < results->freshness.row_count; i++) {
         const struct fc_freshness_row *row = &results->freshness.rows[i];
         /* Only samples between the end of the warm-up and the planned end of the run count. */

@@ -39,7 +39,7 @@ void fc_periods_clear(struct fc_periods *periods)
     for (uint32_t i = 0; i < periods->count; i++) {
         for (uint32_t country = 0; country <= NO_COUNTRY; country++) {
             free(periods->list[i]->by_country[country]);
-            periods->list[i]->by_country[country] = NULL;
+            periods->list[i]->by_country[country] = nullptr;
         }
     }
     periods->histogram_count = 0;
@@ -128,7 +128,7 @@ void fc_periods_warn(const struct fc_periods *periods, struct fc_warnings *warni
 /* Appends the columns that say when the period was, and which faults were in force. */
 static void put_period(const struct fc_results *results, uint64_t from_us, struct fc_buf *out)
 {
-    struct fc_buf in_force = {0};
+    struct fc_buf in_force = {};
     uint64_t to_us = results->end_us;
     for (uint32_t i = 0; i < results->fault_count && results->faults[i].at_us < to_us; i++) {
         const struct fc_result_fault *fault = &results->faults[i];
@@ -172,7 +172,7 @@ static void put_row(struct fc_span period_columns, const char *country,
 static void put_rows(const struct fc_results *results, const struct fc_period *period,
                      struct fc_buf *out)
 {
-    struct fc_buf columns = {0};
+    struct fc_buf columns = {};
     struct fc_histogram *all = calloc(1, sizeof *all);
     put_period(results, period->from_us, &columns);
     for (uint32_t i = 0; all && i <= NO_COUNTRY; i++) {

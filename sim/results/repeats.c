@@ -17,7 +17,7 @@ static enum fc_err add_key(struct fc_repeats *repeats, struct fc_span key, const
 
 enum fc_err fc_repeats_add(struct fc_repeats *repeats, const struct fc_summary *run)
 {
-    struct fc_buf key = {0};
+    struct fc_buf key = {};
     fc_buf_format(&key, "%" PRIu64 "\n%s\n", run->seed, run->name);
     fc_summary_sets(run->sets, run->set_count, "\n", &key);
     enum fc_err err = key.failed ? FC_E_NOMEM : add_key(repeats, fc_buf_span(&key), run->trace);

@@ -9,8 +9,8 @@
 /* Measures from this one on follow `warnings` and `more`, so that no older column moves. */
 enum { FIRST_NEWER_MEASURE = FC_MEASURE_STORE_BYTES };
 
-static const char *const leading_columns[] = {"name",  "seed",    "set", "version",
-                                              "trace", "failure", NULL};
+static const char *const leading_columns[] = {"name",  "seed",    "set",  "version",
+                                              "trace", "failure", nullptr};
 
 static void add_name(struct fc_summary_column_list *list, struct fc_span name)
 {
@@ -28,7 +28,7 @@ static const char *next_name(const struct fc_summary_column_list *list, const ch
 {
     const char *first = (const char *)list->names.data;
     const size_t at = previous ? (size_t)(previous - first) + strlen(previous) + 1 : 0;
-    return !list->names.failed && at < list->names.len ? first + at : NULL;
+    return !list->names.failed && at < list->names.len ? first + at : nullptr;
 }
 
 void fc_summary_columns_add_key(struct fc_summary_columns *columns, struct fc_span key)
@@ -51,7 +51,7 @@ void fc_summary_columns_finish(struct fc_summary_columns *columns)
     fc_hash_map_finish(&columns->keys.numbers);
     fc_buf_finish(&columns->measures.names);
     fc_hash_map_finish(&columns->measures.numbers);
-    *columns = (struct fc_summary_columns){0};
+    *columns = (struct fc_summary_columns){};
 }
 
 /* Whether another column has the key's name. The key `faults`, for example, is also a measure. */
@@ -76,12 +76,12 @@ void fc_summary_write_csv_header(const struct fc_summary_columns *columns, struc
         fc_csv_text(out, fc_measure_info((enum fc_measure)i)->name);
     }
 
-    for (const char *key = NULL; (key = next_name(&columns->keys, key));) {
+    for (const char *key = nullptr; (key = next_name(&columns->keys, key));) {
         char prefixed[sizeof "set." + FC_SUMMARY_NAME_MAX];
         snprintf(prefixed, sizeof prefixed, "set.%s", key);
         fc_csv_text(out, is_column_name(columns, key) ? prefixed : key);
     }
-    for (const char *name = NULL; (name = next_name(&columns->measures, name));)
+    for (const char *name = nullptr; (name = next_name(&columns->measures, name));)
         fc_csv_text(out, name);
     fc_csv_end(out);
     out->failed = out->failed || columns->keys.names.failed || columns->measures.names.failed;
@@ -90,7 +90,7 @@ void fc_summary_write_csv_header(const struct fc_summary_columns *columns, struc
 /* Writes the column `set`: the scenario keys that were overridden for this run. */
 static void put_overrides(const struct fc_summary *summary, struct fc_buf *out)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     fc_summary_sets(summary->sets, summary->set_count, ";", &text);
     fc_csv_span(out, fc_buf_span(&text));
     out->failed = out->failed || text.failed;
@@ -106,7 +106,7 @@ static void add_pair(struct fc_buf *list, const char *name, double value)
  * measures, which are those of modules and classes. */
 static void put_warnings_and_more(const struct fc_summary *summary, struct fc_buf *out)
 {
-    struct fc_buf warnings = {0}, more = {0};
+    struct fc_buf warnings = {}, more = {};
     char name[FC_SUMMARY_NAME_MAX];
     double value;
     for (uint32_t i = 0; i < summary->warnings.count; i++)
@@ -169,7 +169,7 @@ void fc_summary_write_csv(const struct fc_summary_columns *columns,
             put_warnings_and_more(summary, out);
         fc_csv_real(out, summary->value[i], fc_measure_is_integer((enum fc_measure)i) ? 0 : 6);
     }
-    for (const char *key = NULL; (key = next_name(&columns->keys, key));)
+    for (const char *key = nullptr; (key = next_name(&columns->keys, key));)
         fc_csv_text(out, override_value(summary, key));
     put_extra_measures(&columns->measures, summary, out);
     fc_csv_end(out);

@@ -48,7 +48,7 @@ const char *fc_measure_why_undefined(const struct fc_summary *summary, enum fc_m
     };
     const double *value = summary->value;
     if (!isnan(value[measure]))
-        return NULL;
+        return nullptr;
     if (matches("@(converge_*|heal_*)", measure))
         return why_no_recovery(value);
     if (matches("@(newcomers*|eclipsed*|first_head_*)", measure))

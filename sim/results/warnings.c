@@ -2,7 +2,6 @@
 
 #include <inttypes.h>
 #include <stdarg.h>
-#include <stdbool.h>
 #include <string.h>
 
 #include "sim/scenario/text.h"
@@ -57,7 +56,7 @@ void fc_warnings_merge(struct fc_warnings *warnings, const struct fc_warnings *o
 const struct fc_warning *fc_warnings_find(const struct fc_warnings *warnings, const char *code)
 {
     uint32_t at = index_of(warnings, code);
-    return at < warnings->count ? &warnings->list[at] : NULL;
+    return at < warnings->count ? &warnings->list[at] : nullptr;
 }
 
 void fc_warnings_print(const struct fc_warnings *warnings, FILE *out)

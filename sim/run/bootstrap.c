@@ -122,7 +122,7 @@ void fc_bootstrap_finish(struct fc_run *run)
     free(state->rows);
     free(state->newcomers);
     free(state);
-    run->bootstrap = NULL;
+    run->bootstrap = nullptr;
 }
 
 /* -- the pools -------------------------------------------------------------------------------- */

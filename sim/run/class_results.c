@@ -6,7 +6,7 @@
 #include "sim/scenario/classes.h"
 
 /* The extra class is "other", for the nodes that no declared class takes. */
-_Static_assert(FC_SCENARIO_CLASSES_MAX + 1 == FC_SUMMARY_CLASSES_MAX, "a summary has every class");
+static_assert(FC_SCENARIO_CLASSES_MAX + 1 == FC_SUMMARY_CLASSES_MAX, "a summary has every class");
 
 void fc_run_record_class(struct fc_run *run, uint32_t node)
 {
@@ -23,7 +23,7 @@ void fc_run_record_class(struct fc_run *run, uint32_t node)
  * differs from that of the first class with nodes. */
 static void warn_about_classes(struct fc_run *run)
 {
-    const struct fc_class *first = NULL;
+    const struct fc_class *first = nullptr;
     for (uint32_t i = 0; i < run->classes.count; i++) {
         const struct fc_class *class = &run->classes.list[i];
         if (class->size == 0) {

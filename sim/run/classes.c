@@ -77,7 +77,7 @@ static void assign_below(struct fc_classes *classes, uint32_t *vacancies, uint32
 
 static void list_members(struct fc_classes *classes)
 {
-    uint32_t listed[FC_SCENARIO_CLASSES_MAX + 1] = {0}, start = 0;
+    uint32_t listed[FC_SCENARIO_CLASSES_MAX + 1] = {}, start = 0;
     for (uint32_t i = 0; i < classes->count; i++) {
         classes->list[i].members = classes->members + start;
         start += classes->list[i].size;
@@ -92,7 +92,7 @@ static void list_members(struct fc_classes *classes)
  * rest at random. Returns false if no class suits node 0. */
 static bool assign_nodes(struct fc_classes *classes, const struct fc_scenario *scenario)
 {
-    uint32_t vacancies[FC_SCENARIO_CLASSES_MAX + 1] = {0}, feeds = scenario->federation.feeds;
+    uint32_t vacancies[FC_SCENARIO_CLASSES_MAX + 1] = {}, feeds = scenario->federation.feeds;
     for (uint32_t i = 0; i < classes->count; i++) {
         const struct fc_class *class = &classes->list[i];
         vacancies[i] = lists_its_nodes(class) ? 0 : class->size;
@@ -146,7 +146,7 @@ void fc_classes_finish(struct fc_classes *classes)
     free(classes->list);
     free(classes->class_of);
     free(classes->members);
-    *classes = (struct fc_classes){0};
+    *classes = (struct fc_classes){};
 }
 
 uint32_t fc_classes_find(const struct fc_classes *classes, const char *name)
@@ -180,7 +180,7 @@ struct fc_class_draw fc_classes_draw(const struct fc_classes *classes, uint32_t 
 {
     const struct fc_class_spec *spec = fc_classes_spec(classes, node);
     if (!spec)
-        return (struct fc_class_draw){0};
+        return (struct fc_class_draw){};
     /* Each range is an array of its minimum and its maximum. */
     return (struct fc_class_draw){
         .up_bps = draw(classes, DRAW_UP, node, spec->up_bps[0], spec->up_bps[1]),

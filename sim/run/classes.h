@@ -51,7 +51,7 @@ static inline const struct fc_class_spec *fc_classes_spec(const struct fc_classe
                                                           uint32_t node)
 {
     uint32_t index = fc_classes_of(classes, node);
-    return index == FC_CLASS_NONE ? NULL : &classes->list[index].spec;
+    return index == FC_CLASS_NONE ? nullptr : &classes->list[index].spec;
 }
 
 /* Whether a node is in the class with this name. The empty name matches every node. */

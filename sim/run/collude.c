@@ -158,7 +158,7 @@ bool fc_collude_tamper(struct fc_run *run, uint32_t from, uint32_t to, struct fc
 {
     bool to_victim = fc_collude_is_victim(run, from, to);
     struct fc_wire message;
-    struct fc_buf rows = {0};
+    struct fc_buf rows = {};
     if (!to_victim && !fc_collude_is_victim(run, to, from))
         return true;
     if (fc_wire_decode(fc_buf_span(bytes), &message) != FC_OK)

@@ -65,7 +65,7 @@ uint64_t fc_countries_required(const struct fc_scenario *scenario)
         const struct fc_place_spec place = place_of(scenario, class_index);
         for (int i = 0; i < FC_EUROPE_COUNTRIES; i++) {
             const char *code = fc_europe_countries[i].code;
-            const bool is_named = strstr(scenario->topology.countries, code) != NULL;
+            const bool is_named = strstr(scenario->topology.countries, code) != nullptr;
             if (is_listed(&place.where, code) || (is_named && covers_all_countries(&place)))
                 required |= UINT64_C(1) << i;
         }
@@ -86,7 +86,7 @@ void fc_countries_warn_of_missing(struct fc_run *run)
 {
     const struct fc_scenario *scenario = run->scenario;
     const char *named = scenario->topology.countries;
-    struct country_list missing = {0};
+    struct country_list missing = {};
     bool wants_all_countries = false;
     for (uint32_t class_index = 0; class_index <= scenario->class_count; class_index++) {
         const struct fc_place_spec place = place_of(scenario, class_index);
@@ -111,7 +111,7 @@ void fc_countries_warn_of_missing(struct fc_run *run)
  * that find none, or more than a node can be configured with. */
 void fc_countries_warn_of_hubs(struct fc_run *run)
 {
-    struct country_list without = {0};
+    struct country_list without = {};
     uint32_t hubs[FC_VIEW_NAMED_MAX], unserved = 0, too_many_hubs = 0;
     for (uint32_t node = 0; node < fc_fleet_count(&run->fleet); node++) {
         const struct fc_class_spec *class = fc_classes_spec(&run->classes, node);

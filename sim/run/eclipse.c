@@ -170,7 +170,7 @@ static void on_full_node_accepted(struct fc_run *run, uint32_t index, uint32_t f
     newcomer->wanted[feed] = 0;
     if (newcomer->wanted_count == 0) {
         free(newcomer->wanted);
-        newcomer->wanted = NULL;
+        newcomer->wanted = nullptr;
     }
 }
 
@@ -223,7 +223,7 @@ static enum reason set_verdict(struct fc_run *run, uint32_t index, uint64_t *due
 void fc_eclipse_conclude(struct fc_run *run, struct fc_summary *summary)
 {
     const struct fc_bootstrap_run *state = run->bootstrap;
-    uint32_t counts[REASONS] = {0};
+    uint32_t counts[REASONS] = {};
     uint64_t last_us = 0;
     if (!state || !fc_bootstrap_has_lists(&run->scenario->bootstrap))
         return;

@@ -19,10 +19,10 @@ static const char *check_certificate(const struct fc_world *world, const struct 
      * exactly for the keys that the simulation did impose. That concerns only certificates that are
      * in force and signed by governors; `r` > 0 marks an owner's recovery. */
     if (!fc_ledger_in_force(ledger, &held->record.hash) || held->certificate.r > 0)
-        return NULL;
+        return nullptr;
     const bool is_marked = fc_ledger_imposes_now(ledger, held) == FC_IMPOSED_FEED_KEY;
     if (is_marked == fc_world_is_imposed_key(world, &held->certificate.feed_key))
-        return NULL;
+        return nullptr;
     return is_marked ? "marks an owner's key" : "does not mark an imposed key";
 }
 
@@ -30,7 +30,7 @@ const char *fc_governance_violation(struct fc_world *world, uint32_t node,
                                     const struct fc_hash **about)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(fc_world_replica(world, node));
-    const char *violation = NULL;
+    const char *violation = nullptr;
     for (size_t i = 0; !violation && i < fc_ledger_record_count(ledger); i++) {
         const struct fc_held *held = fc_ledger_record_at(ledger, i);
         if (held->record.type == FC_RECORD_CERTIFICATE) {

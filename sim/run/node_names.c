@@ -23,7 +23,7 @@ static size_t parse_internal_name(const char *text, uint32_t *node)
     bool has_leading_zero = digits > 1 && text[prefix] == '0';
     if (digits == 0 || digits > 7 || has_leading_zero || is_word_char(text[prefix + digits]))
         return 0;
-    *node = (uint32_t)strtoul(text + prefix, NULL, 10);
+    *node = (uint32_t)strtoul(text + prefix, nullptr, 10);
     return prefix + digits;
 }
 
@@ -58,7 +58,7 @@ static bool replace_names(const struct fc_run *run, const char *text, struct fc_
  * mention. */
 void fc_names_print(const struct fc_run *run, const char *line)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     bool mentions = replace_names(run, line, &text);
     if (!text.failed && (mentions || !run->config.node))
         run->config.line(run->config.ctx, (const char *)text.data);
@@ -67,7 +67,7 @@ void fc_names_print(const struct fc_run *run, const char *line)
 
 void fc_names_copy(const struct fc_run *run, const char *message, char *out, size_t out_bytes)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     (void)replace_names(run, message, &text);
     fc_text_fit(text.failed ? message : (const char *)text.data, out, out_bytes);
     fc_buf_finish(&text);

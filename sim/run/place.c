@@ -80,7 +80,7 @@ static enum fc_err init_group_placement(struct fc_run *run, uint32_t group,
 static enum fc_err restrict_to_largest_component(struct fc_run *run)
 {
     uint32_t count = run->topology.node_count, largest = 0;
-    struct fc_routes *routes = NULL;
+    struct fc_routes *routes = nullptr;
     uint32_t *sizes = calloc(count, sizeof *sizes);
     run->usable_sites = calloc(count, sizeof *run->usable_sites);
     enum fc_err err = FC_E_NOMEM;

@@ -86,7 +86,7 @@ void fc_placement_finish(struct fc_placement *placement)
 {
     free(placement->sites);
     free(placement->first);
-    *placement = (struct fc_placement){0};
+    *placement = (struct fc_placement){};
 }
 
 uint32_t fc_placement_site(const struct fc_placement *placement, uint32_t index, uint32_t count,

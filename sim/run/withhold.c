@@ -30,7 +30,7 @@ static enum fc_err flag_nodes(struct fc_run *run, const struct fc_pick *pick, co
     if (pick->class_name[0] && fc_classes_find(&run->classes, pick->class_name) == FC_CLASS_NONE)
         return fc_underlay_refuse(why, "has %s_class '%s', which is not in classes", key,
                                   pick->class_name);
-    uint32_t *nodes = fc_run_pick(run, pick, NULL, &count);
+    uint32_t *nodes = fc_run_pick(run, pick, nullptr, &count);
     if (!nodes)
         return FC_E_NOMEM;
     for (uint32_t i = 0; i < count; i++)
@@ -79,7 +79,7 @@ static enum fc_err choose_feeds(struct fc_run *run, const struct fc_pick *pick,
         if (!state->hidden[feed])
             continue;
         const uint64_t id = fc_get_be64(fc_world_participant(run->fleet.world, feed).b);
-        err = fc_hash_map_add(&state->hidden_ids, fc_span(&id, sizeof id), NULL, 0);
+        err = fc_hash_map_add(&state->hidden_ids, fc_span(&id, sizeof id), nullptr, 0);
     }
     return err;
 }
@@ -146,7 +146,7 @@ static uint32_t feed_of_delta(const struct fc_run *run, const struct fc_wire *me
 static bool withhold_all(const struct fc_run *run, uint32_t liar, struct fc_wire *message,
                          struct fc_buf *bytes)
 {
-    const struct fc_wire_list none = {0};
+    const struct fc_wire_list none = {};
     if (message->kind == FC_WIRE_DELTA)
         return feed_of_delta(run, message) == liar;
     if (message->kind == FC_WIRE_RECORD || message->kind == FC_WIRE_ANNOUNCE ||
@@ -194,7 +194,7 @@ static void filter_records(const struct fc_run *run, uint32_t liar, bool are_row
     struct fc_unpack at;
     uint32_t count = 0;
     for (fc_wire_items(&at, list); fc_wire_more_items(&at);) {
-        struct fc_wire_row row = {0};
+        struct fc_wire_row row = {};
         if (are_rows)
             fc_wire_get_row(&at, &row);
         else
@@ -215,7 +215,7 @@ static bool filter_news(const struct fc_withholding *state, struct fc_span annou
                         struct fc_buf *kept)
 {
     struct fc_spread_list all;
-    struct fc_buf items = {0};
+    struct fc_buf items = {};
     struct fc_unpack at;
     uint32_t count = 0;
     if (fc_spread_decode_news(announcement, &all) != FC_OK)
@@ -237,7 +237,7 @@ static bool filter_news(const struct fc_withholding *state, struct fc_span annou
 static bool withhold_feeds(const struct fc_run *run, uint32_t liar, struct fc_wire *message,
                            struct fc_buf *bytes)
 {
-    struct fc_buf kept = {0};
+    struct fc_buf kept = {};
     bool is_sent = true;
     if (message->kind == FC_WIRE_DELTA)
         return !fc_withhold_hides(run, liar, feed_of_delta(run, message));
@@ -296,7 +296,7 @@ static void plan_staging(struct fc_run *run, uint32_t liar, uint32_t victim)
 
 void fc_withhold_stage(struct fc_run *run, uint32_t group)
 {
-    struct fc_buf *stagings = &run->withholding[group].stagings, record = {0}, bytes = {0};
+    struct fc_buf *stagings = &run->withholding[group].stagings, record = {}, bytes = {};
     struct staging staging;
     if (stagings->len < sizeof staging)
         return;

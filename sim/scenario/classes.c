@@ -189,7 +189,7 @@ static bool check_class(const struct fc_scenario_item *item)
 static const char *class_name_at(const void *ctx, uint32_t index)
 {
     const struct fc_scenario *scenario = ctx;
-    return index < scenario->class_count ? scenario->classes[index].name : NULL;
+    return index < scenario->class_count ? scenario->classes[index].name : nullptr;
 }
 
 /* Returns the index of the class, or `class_count` if the scenario declares none of that name. */
@@ -354,7 +354,7 @@ bool fc_scenario_classes_fit(const struct fc_scenario *scenario, struct fc_scena
                         "federation.nodes, lower a count or share, or "
                         "omit it from one class, which then takes the remaining nodes",
                         nodes);
-    const uint32_t *known_sizes = NULL;
+    const uint32_t *known_sizes = nullptr;
     if (nodes != 0)
         known_sizes = sizes;
     return check_references(item, known_sizes) &&

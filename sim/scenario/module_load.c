@@ -18,7 +18,7 @@
 static const char *spread_at(const struct fc_scenario *scenario, uint32_t index)
 {
     if (index > scenario->class_count)
-        return NULL;
+        return nullptr;
     return index == 0 ? scenario->federation.spread : scenario->classes[index - 1].spread;
 }
 
@@ -48,7 +48,7 @@ const char *fc_scenario_module_name(const struct fc_scenario *scenario, uint32_t
             return name;
         index--;
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Writes "directory/name.so" to `path`, and returns whether that file exists. */
@@ -130,10 +130,10 @@ static enum fc_err unknown_module_error(const struct fc_scenario *scenario, cons
     const char *origin = origin_of(scenario, name),
                *suggestion = fc_nearest(origin, builtin_name_at, spread);
     if (suggestion && strcmp(suggestion, origin) != 0)
-        return module_error(scenario, name, NULL, clash,
+        return module_error(scenario, name, nullptr, clash,
                             "names '%s', which is unknown; did you mean '%s'?", origin, suggestion);
     return module_error(
-        scenario, name, NULL, clash,
+        scenario, name, nullptr, clash,
         "names '%s', which is unknown: there is no %s.so beside the scenario or in "
         "FEDCAT_MODULE_PATH; write its path, such as ./%s.so, or see 'fedcat-sim list "
         "--keys' for the built-in protocols",
@@ -187,7 +187,7 @@ void fc_module_write_param(const struct fc_module *module, uint32_t index, struc
 static const char *param_name_at(const void *ctx, uint32_t index)
 {
     const struct fc_module *module = ctx;
-    return index < module->param_count ? module->protocol->params[index].name : NULL;
+    return index < module->param_count ? module->protocol->params[index].name : nullptr;
 }
 
 static enum fc_err apply_setting(const struct fc_scenario *scenario,
@@ -234,7 +234,7 @@ static enum fc_err read_params(const struct fc_scenario *scenario, struct fc_mod
     /* Record which callback is running, so that a crash can be attributed to the module. */
     const struct fc_module_call call = {module, "check", FEDCAT_NONE};
     const struct fc_module_call *outer = fc_module_call_begin(&call);
-    const char *problem = protocol->check ? protocol->check(module->param) : NULL;
+    const char *problem = protocol->check ? protocol->check(module->param) : nullptr;
     fc_module_call_end(outer);
     if (!problem)
         return FC_OK;
@@ -249,7 +249,7 @@ enum fc_err fc_scenario_load_module(const struct fc_scenario *scenario, const ch
     char path[FC_MODULE_PATH_BYTES];
     struct fc_error error;
     if (fc_module_spread(name))
-        return module_error(scenario, name, NULL, clash,
+        return module_error(scenario, name, nullptr, clash,
                             "uses '%s' as a module's name, but that is a built-in protocol without "
                             "parameters; rename the module",
                             name);
@@ -263,7 +263,7 @@ enum fc_err fc_scenario_load_module(const struct fc_scenario *scenario, const ch
     if (!protocol && !has_file)
         return unknown_module_error(scenario, name, clash);
     if (!protocol || fc_module_init(out, name, protocol, &error) != FC_OK)
-        return module_error(scenario, name, NULL, clash, "cannot be loaded: %s", error.text);
+        return module_error(scenario, name, nullptr, clash, "cannot be loaded: %s", error.text);
     return read_params(scenario, out, clash);
 }
 
@@ -277,21 +277,21 @@ bool fc_scenario_uses_module(const struct fc_scenario *scenario, const char *nam
 
 bool fc_scenario_modules_fit(const struct fc_scenario *scenario, struct fc_scenario_clash *clash)
 {
-    struct fc_module module = {0};
+    struct fc_module module = {};
     const char *name;
     for (uint32_t i = 0; (name = fc_scenario_module_name(scenario, i)); i++) {
         if (fc_scenario_load_module(scenario, name, &module, clash) != FC_OK)
             return false;
         assert(module.protocol);
         if (i == FC_SCENARIO_MODULES_MAX) {
-            module_error(scenario, name, NULL, clash,
+            module_error(scenario, name, nullptr, clash,
                          "exceeds the limit of %d modules in a scenario", FC_SCENARIO_MODULES_MAX);
             return false;
         }
         bool needs_light_nodes =
             module.protocol->on_packet && fc_scenario_uses_module(scenario, name);
         if (needs_light_nodes && scenario->federation.kind != FC_NODE_LIGHT) {
-            module_error(scenario, name, NULL, clash,
+            module_error(scenario, name, nullptr, clash,
                          "is %s, which sends packets of its own and so needs light nodes; set "
                          "federation.kind: light",
                          name);
@@ -306,7 +306,7 @@ static void write_module(const struct fc_scenario *scenario, const char *name, s
 {
     const struct fc_module_spec *spec = fc_module_spec_find(&scenario->modules, name);
     char path[FC_MODULE_PATH_BYTES];
-    struct fc_module module = {0};
+    struct fc_module module = {};
     struct fc_scenario_clash clash;
     fc_buf_format(out, "  %s:\n    file: ", name);
     fc_buf_quoted(out, find_file(scenario, name, path) ? path : origin_of(scenario, name));
@@ -358,13 +358,13 @@ enum fc_err fc_module_describe(const char *origin, struct fc_buf *out, struct fc
     struct fc_scenario scenario = {.modules = {.count = 1, .directory = "./"}};
     struct fc_module_spec *spec = &scenario.modules.items[0];
     struct fc_scenario_clash clash;
-    struct fc_module module = {0};
+    struct fc_module module = {};
     if (!fc_module_name_of(origin, spec->name) || strlen(origin) >= sizeof spec->file)
-        return fc_scenario_fail(&source, FC_E_FORMAT, NULL,
+        return fc_scenario_fail(&source, FC_E_FORMAT, nullptr,
                                 "expected a module's name, or a path such as ./mine.so");
     snprintf(spec->file, sizeof spec->file, "%s", origin);
     if (fc_scenario_load_module(&scenario, spec->name, &module, &clash) != FC_OK)
-        return fc_scenario_fail(&source, FC_E_FORMAT, NULL, "%s %s", clash.key, clash.text);
+        return fc_scenario_fail(&source, FC_E_FORMAT, nullptr, "%s %s", clash.key, clash.text);
     assert(module.protocol);
     describe_module(&module, out);
     return FC_OK;

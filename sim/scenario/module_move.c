@@ -5,10 +5,10 @@
 enum fc_err fc_scenario_move_module(struct fc_scenario *scenario, const char *name,
                                     const char *path)
 {
-    struct fc_module module = {0};
+    struct fc_module module = {};
     struct fc_scenario_clash clash;
     struct fc_error error;
-    struct fc_buf assignment = {0};
+    struct fc_buf assignment = {};
     enum fc_err err = fc_scenario_load_module(scenario, name, &module, &clash);
 
     fc_buf_format(&assignment, "modules.%s={file: ", name);

@@ -9,7 +9,7 @@ const struct fc_module_spec *fc_module_spec_find(const struct fc_modules_spec *m
     for (uint32_t i = 0; i < modules->count; i++)
         if (strcmp(modules->items[i].name, name) == 0)
             return &modules->items[i];
-    return NULL;
+    return nullptr;
 }
 
 static enum fc_err check_name(const struct fc_scenario_source *source,
@@ -36,7 +36,7 @@ static struct fc_module_spec *find_or_add_entry(const struct fc_scenario_source 
     if (modules->count == FC_SCENARIO_MODULES_MAX) {
         fc_scenario_fail(source, FC_E_BOUND, at, "modules has more than %d entries",
                          FC_SCENARIO_MODULES_MAX);
-        return NULL;
+        return nullptr;
     }
     struct fc_module_spec *spec = &modules->items[modules->count++];
     snprintf(spec->name, sizeof spec->name, "%s", name);
@@ -48,7 +48,7 @@ static struct fc_module_spec *find_or_add_entry(const struct fc_scenario_source 
 static enum fc_err read_text(const struct fc_scenario_source *source, const char *key,
                              const struct fc_yaml_node *value, char *out, size_t out_bytes)
 {
-    char *text = NULL;
+    char *text = nullptr;
     const struct fc_field field = {
         .name = key, .kind = FC_FIELD_TEXT, .bytes = sizeof text, .min = 1, .max = out_bytes - 1};
     enum fc_err err = fc_scenario_read_field(source, &field, value, (void *)&text);
@@ -140,7 +140,7 @@ enum fc_err fc_modules_anchor(const struct fc_scenario_source *source, size_t le
     for (uint32_t i = 0; i < modules->count; i++) {
         char *file = modules->items[i].file;
         if (fc_module_is_path(file) && file[0] != '/' && !prepend(source->name, len, file))
-            return fc_scenario_fail(source, FC_E_BOUND, NULL,
+            return fc_scenario_fail(source, FC_E_BOUND, nullptr,
                                     "the path of modules.%s is longer than %d bytes",
                                     modules->items[i].name, FC_MODULE_PATH_BYTES - 1);
     }

@@ -13,7 +13,7 @@ struct fc_checksum fc_checksum_of(struct fc_span bytes)
 
 enum fc_err fc_checksum_file(const char *path, struct fc_checksum *out)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     enum fc_err err = fc_file_read(path, FC_STUDY_FILE_BYTES_MAX, &bytes);
     if (err == FC_OK)
         *out = fc_checksum_of(fc_buf_span(&bytes));

@@ -8,7 +8,7 @@
 bool fc_inputs_set_module(struct fc_scenario *scenario, const char *name, const char *path)
 {
     struct fc_error error = {.text = "out of memory"};
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     fc_buf_format(&text, "modules.%s.file=", name);
     fc_buf_quoted(&text, path);
     fc_buf_append(&text, "", 1);
@@ -42,7 +42,7 @@ bool fc_inputs_each(struct fc_scenario *scenario, bool (*visit)(void *ctx, struc
     for (uint32_t i = 0; ok && i < scenario->fault_count; i++)
         ok = visit_data(&scenario->faults[i].path, visit, ctx);
     for (uint32_t i = 0; ok && fc_scenario_module_files(scenario, i, &files); i++) {
-        struct fc_input input = {files.object, files.name, files.source[0] ? files.source : NULL,
+        struct fc_input input = {files.object, files.name, files.source[0] ? files.source : nullptr,
                                  files.stale};
         ok = visit(ctx, &input);
         if (ok && input.new_path)

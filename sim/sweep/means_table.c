@@ -46,7 +46,7 @@ struct fc_means *fc_means_create(uint32_t settings, uint32_t seeds)
         table->settings = calloc(settings, sizeof *table->settings);
     if (!table || !table->settings) {
         free(table);
-        return NULL;
+        return nullptr;
     }
     table->setting_count = settings;
     table->seeds = seeds;
@@ -69,7 +69,7 @@ void fc_means_destroy(struct fc_means *table)
 bool fc_means_add(struct fc_means *table, uint32_t number, const struct fc_summary *summary)
 {
     struct setting *setting = &table->settings[(number - 1) / table->seeds];
-    struct fc_class_names classes = {0};
+    struct fc_class_names classes = {};
     fc_class_names_add(&classes, summary);
     /* The setting's first run supplies the row's labels. */
     for (uint32_t i = 0; setting->runs == 0 && i < summary->set_count; i++) {
@@ -204,7 +204,7 @@ static void print_row(const struct fc_means *table, const struct setting *settin
 void fc_means_print(const struct fc_means *table, FILE *out)
 {
     const struct setting *first = table->settings, *end = first + table->setting_count;
-    int widths[FC_SUMMARY_SETS_MAX + 1 + COLUMNS] = {0}, constants = 0;
+    int widths[FC_SUMMARY_SETS_MAX + 1 + COLUMNS] = {}, constants = 0;
     uint32_t count = column_count(table);
     if (table->runs == 0)
         return;

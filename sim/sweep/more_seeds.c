@@ -84,7 +84,7 @@ static bool renumber_row(void *ctx, const struct fc_run_row *row)
 {
 #define POSITION "\"sweep\":{\"id\":\"%s\",\"run\":%u,\"runs\":%u"
     struct renumbering *job = ctx;
-    struct fc_buf block = {0}, line = {0};
+    struct fc_buf block = {}, line = {};
     struct fc_span rest = row->text;
     char old[160], replacement[160];
     snprintf(old, sizeof old, POSITION, row->sweep_id, row->run, row->runs);
@@ -138,7 +138,7 @@ static bool renumber_files(struct renumbering *job, const struct fc_sweep_paths 
 {
     if (!open_draft(paths->rows, &job->rows))
         return false;
-    job->old_per_node = paths->per_node ? fopen(paths->per_node, "re") : NULL;
+    job->old_per_node = paths->per_node ? fopen(paths->per_node, "re") : nullptr;
     const bool ok = job->old_per_node ? renumber_rows_and_table(job, paths)
                                       : fc_rows_read(paths->rows, false, renumber_row, job);
     if (job->old_per_node)

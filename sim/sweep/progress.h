@@ -3,7 +3,6 @@
 #ifndef FC_SIM_SWEEP_PROGRESS_H
 #define FC_SIM_SWEEP_PROGRESS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

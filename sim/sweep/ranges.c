@@ -29,7 +29,7 @@ static bool read_number(const char *at, const char *end, struct number *out)
     const size_t digits = strspn(at, "0123456789");
     if (digits == 0 || digits > DIGITS_MAX)
         return false;
-    int64_t value = strtoll(at, NULL, 10) * ONE;
+    int64_t value = strtoll(at, nullptr, 10) * ONE;
     at += digits;
     if (at < end && *at == '.') {
         at++;
@@ -94,7 +94,7 @@ static char *format_value(int64_t millionths, struct fc_span unit)
         len--;
     len -= digits[len - 1] == '.';
     return asprintf(&text, "%.*s%.*s", len, digits, (int)unit.len, (const char *)unit.data) < 0
-               ? NULL
+               ? nullptr
                : text;
 }
 

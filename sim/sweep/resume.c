@@ -43,8 +43,8 @@ struct recovery {
 char *fc_sweep_folder(const struct fc_sweep *sweep, const char *results, uint32_t number)
 {
     char *path;
-    int digits = snprintf(NULL, 0, "%u", sweep->runs);
-    return asprintf(&path, "%s/run-%0*u", results, digits, number) < 0 ? NULL : path;
+    int digits = snprintf(nullptr, 0, "%u", sweep->runs);
+    return asprintf(&path, "%s/run-%0*u", results, digits, number) < 0 ? nullptr : path;
 }
 
 bool fc_sweep_claim_folder(const struct fc_sweep *sweep, const char *results)
@@ -52,7 +52,7 @@ bool fc_sweep_claim_folder(const struct fc_sweep *sweep, const char *results)
     if (mkdir(results, 0777) != 0 && errno != EEXIST)
         return fc_fail_file(results, FC_E_IO);
 
-    struct fc_buf found = {0};
+    struct fc_buf found = {};
     struct fc_span id = fc_span_str(sweep->id.hex);
     char *path = fc_path_join(results, FC_SWEEP_CLAIM_FILE);
     /* Create the file only if it does not exist yet. */
@@ -116,7 +116,7 @@ static int by_run(const void *a, const void *b)
  * summary recorded. `end` is the offset after the block. Clears `block`. */
 static void match_block(struct recovery *recovery, uint32_t run, uint64_t end, struct fc_buf *block)
 {
-    struct record key = {.run = run}, *record = NULL;
+    struct record key = {.run = run}, *record = nullptr;
     if (recovery->count > 0)
         record = bsearch(&key, recovery->records, recovery->count, sizeof key, by_run);
     struct fc_checksum sum = fc_checksum_of(fc_buf_span(block));
@@ -133,8 +133,8 @@ static bool scan_per_node(struct recovery *recovery, const char *path)
     if (!file)
         return errno == ENOENT || fc_fail_file(path, FC_E_IO);
 
-    struct fc_buf block = {0};
-    char *line = NULL;
+    struct fc_buf block = {};
+    char *line = nullptr;
     size_t capacity = 0;
     uint64_t offset = 0;
     uint32_t run = 0;
@@ -142,7 +142,7 @@ static bool scan_per_node(struct recovery *recovery, const char *path)
         ssize_t len = getline(&line, &capacity, file);
         if (len <= 0 || line[len - 1] != '\n')
             break;
-        uint32_t number = (uint32_t)strtoul(line, NULL, 10);
+        uint32_t number = (uint32_t)strtoul(line, nullptr, 10);
         if (offset == 0 && strncmp(line, "run,", 4) == 0)
             recovery->header.len = (uint64_t)len;
         if (number != run)
@@ -168,12 +168,12 @@ static bool scan_per_node(struct recovery *recovery, const char *path)
 static bool has_folder(const struct fc_sweep *sweep, const char *results,
                        const struct record *record)
 {
-    struct fc_buf text = {0};
-    struct fc_json_value *json = NULL;
+    struct fc_buf text = {};
+    struct fc_json_value *json = nullptr;
     char *folder = fc_sweep_folder(sweep, results, record->run);
-    char *summary = folder ? fc_path_join(folder, "summary.json") : NULL;
+    char *summary = folder ? fc_path_join(folder, "summary.json") : nullptr;
     bool found = summary && fc_file_read(summary, FC_SUMMARY_LINE_MAX, &text) == FC_OK &&
-                 fc_json_parse(fc_buf_span(&text), &json, NULL) == FC_OK &&
+                 fc_json_parse(fc_buf_span(&text), &json, nullptr) == FC_OK &&
                  strcmp(checksum_of_command(json).hex, record->command.hex) == 0;
     fc_json_free(json);
     fc_buf_finish(&text);

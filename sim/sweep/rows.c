@@ -40,8 +40,8 @@ static bool report_invalid_row(const struct fc_run_row *row)
 static bool visit_row(struct fc_run_row *row, bool (*visit)(void *, const struct fc_run_row *),
                       void *ctx)
 {
-    struct fc_json_value *json = NULL;
-    enum fc_err err = fc_json_parse(row->text, &json, NULL);
+    struct fc_json_value *json = nullptr;
+    enum fc_err err = fc_json_parse(row->text, &json, nullptr);
     row->json = json;
     bool valid = err == FC_OK && fc_json_kind(fc_json_get(json, "measures")) == FC_JSON_OBJECT &&
                  read_position(row);
@@ -64,7 +64,7 @@ static bool read_file(const char *path, bool skip_torn,
         return fc_fail_file(path, FC_E_IO);
 
     struct fc_run_row row = {.path = path};
-    char *line = NULL;
+    char *line = nullptr;
     size_t capacity = 0;
     ssize_t len;
     bool ok = true;

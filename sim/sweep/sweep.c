@@ -32,7 +32,7 @@ void fc_sweep_run(const struct fc_sweep *sweep, uint32_t number, struct fc_sweep
 bool fc_sweep_scenario(const struct fc_sweep *sweep, const struct fc_sweep_run *run,
                        struct fc_scenario *out)
 {
-    struct fc_error error = {0};
+    struct fc_error error = {};
     enum fc_err err = fc_scenario_copy(&sweep->base, out);
     for (uint32_t i = 0; i < run->set_count && err == FC_OK; i++)
         err = fc_scenario_set(out, run->sets[i], &error);
@@ -96,7 +96,7 @@ bool fc_sweep_plan(struct fc_sweep *sweep)
         return fc_fail("the sweep has %.0f runs; the limit is %d", total, FC_SWEEP_RUNS_MAX);
     sweep->runs = (uint32_t)total;
 
-    struct fc_buf identity = {0};
+    struct fc_buf identity = {};
     bool ok = true;
     /* Check the first run of each setting, and collect the checksums of its input files. */
     for (uint32_t number = 1; ok && number <= sweep->runs; number += sweep->seed_count) {
@@ -125,7 +125,7 @@ static bool describe_input(void *ctx, struct fc_input *input)
     enum fc_err err = fc_checksum_file(input->path, &sum);
     if (err != FC_OK)
         return fc_fail_file(input->path, err);
-    fc_json_object(ctx, NULL);
+    fc_json_object(ctx, nullptr);
     fc_json_text(ctx, "path", input->path);
     fc_json_text(ctx, "sha256", sum.hex);
     if (input->module)
@@ -138,13 +138,13 @@ bool fc_sweep_describe(const struct fc_sweep *sweep, const struct fc_sweep_run *
                        struct fc_scenario *scenario, struct fc_span per_node, struct fc_buf *out)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "id", sweep->id.hex);
     fc_json_uint(json, "run", run->number);
     fc_json_uint(json, "runs", sweep->runs);
     fc_json_array(json, "vary");
     for (uint32_t i = 0; i < run->set_count; i++)
-        fc_json_text(json, NULL, run->sets[i]);
+        fc_json_text(json, nullptr, run->sets[i]);
     fc_json_end(json);
 
     fc_json_array(json, "inputs");
@@ -163,7 +163,7 @@ bool fc_sweep_describe(const struct fc_sweep *sweep, const struct fc_sweep_run *
 void fc_sweep_per_node(const struct fc_sweep_run *run, struct fc_span nodes_csv,
                        struct fc_buf *header, struct fc_buf *rows)
 {
-    struct fc_buf prefix = {0};
+    struct fc_buf prefix = {};
     fc_buf_text(header, "run,seed");
     fc_csv_uint(&prefix, run->number);
     fc_csv_uint(&prefix, run->seed);

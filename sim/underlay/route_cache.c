@@ -56,7 +56,7 @@ static void flush_route(struct fc_underlay *underlay, uint32_t site, struct fc_r
 static void flush_pair(struct fc_underlay *underlay, struct fc_site_pair *pair)
 {
     flush_route(underlay, pair->low, fc_underlay_route(underlay, pair), pair->pending);
-    pair->pending[0] = pair->pending[1] = (struct fc_volume){0};
+    pair->pending[0] = pair->pending[1] = (struct fc_volume){};
 }
 
 /* Flushes the traffic from a site to its neighbours. The route is looked up, because the best route
@@ -76,7 +76,7 @@ static void flush_direct(struct fc_underlay *underlay, uint32_t site)
         bool found = fc_routes_find(underlay->routes, low, high, &route);
         assert(found);
         flush_route(underlay, low, route, pending);
-        underlay->direct[slot] = (struct fc_volume){0};
+        underlay->direct[slot] = (struct fc_volume){};
     }
 }
 
@@ -166,7 +166,7 @@ struct fc_site_pair *fc_underlay_pair(struct fc_underlay *underlay, uint32_t a, 
 
 struct fc_route fc_underlay_route(struct fc_underlay *underlay, const struct fc_site_pair *pair)
 {
-    struct fc_route route = {pair->latency_us, pair->hops, NULL};
+    struct fc_route route = {pair->latency_us, pair->hops, nullptr};
     if (pair->hops <= CACHED_HOPS_MAX) {
         route.edges = (const uint32_t *)(const void *)underlay->paths.data + pair->path;
         return route;

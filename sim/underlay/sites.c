@@ -59,7 +59,7 @@ uint32_t fc_sites_lookup(struct fc_sites *sites, const char *name)
 static const char *name_at(const void *ctx, uint32_t index)
 {
     const struct fc_topology *topology = ctx;
-    return index < topology->node_count ? topology->sites[index].name : NULL;
+    return index < topology->node_count ? topology->sites[index].name : nullptr;
 }
 
 enum fc_err fc_sites_find(struct fc_sites *sites, const char *name, uint32_t *site,
@@ -97,7 +97,7 @@ static enum fc_err select_countries(const struct fc_topology *topology, const st
                                     struct fc_rng *rng, bool *chosen,
                                     struct fc_topology_fault *fault)
 {
-    bool regions[COUNTRY_CODES] = {0};
+    bool regions[COUNTRY_CODES] = {};
     uint32_t count = topology->region_count;
     if (count == 0)
         return fc_underlay_refuse(fault, "selects countries, but the topology has none");

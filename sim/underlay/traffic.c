@@ -146,7 +146,7 @@ static void put_coordinates(struct fc_buf *out, const struct fc_site *site)
 
 static void put_peak(const struct fc_underlay *underlay, uint64_t edge, struct fc_buf *out)
 {
-    struct fc_edge_peak peak = {0};
+    struct fc_edge_peak peak = {};
     double peak_bps = NAN;
     if (underlay->loads.peaks) {
         peak = underlay->loads.peaks[edge];
@@ -209,7 +209,7 @@ struct table {
 static enum fc_err write_rows(const struct fc_underlay *underlay, const struct table *table,
                               FILE *file)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     enum fc_err err = FC_OK;
     uint64_t next = 0;
     fc_buf_text(&text, table->header);

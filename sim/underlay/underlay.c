@@ -41,7 +41,7 @@ static bool allocate(struct fc_underlay *underlay)
 enum fc_err fc_underlay_create(const struct fc_underlay_config *config, struct fc_underlay **out)
 {
     struct fc_underlay *underlay = calloc(1, sizeof *underlay);
-    *out = NULL;
+    *out = nullptr;
     if (!underlay)
         return FC_E_NOMEM;
     underlay->config = *config;
@@ -166,7 +166,7 @@ static const struct fc_site_pair *find_pair(struct fc_underlay *underlay, uint32
     const uint32_t *site_of = underlay->config.site_of;
     if (underlay->change_count == 0 || site_of[a] == site_of[b] ||
         !fc_underlay_connected(underlay, a, b))
-        return NULL;
+        return nullptr;
     return fc_underlay_pair(underlay, site_of[a], site_of[b]);
 }
 
@@ -184,7 +184,7 @@ uint32_t fc_underlay_loss_ppm(struct fc_underlay *underlay, uint32_t a, uint32_t
 
 bool fc_underlay_has_speeds(const struct fc_underlay *underlay)
 {
-    return underlay->free_ns != NULL;
+    return underlay->free_ns != nullptr;
 }
 
 uint64_t fc_underlay_transmit(struct fc_underlay *underlay, uint32_t from, uint32_t to,

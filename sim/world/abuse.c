@@ -13,7 +13,7 @@ enum { RIVAL_SUCCESSORS = 3 };
 static void submit_record(struct fc_world *world, uint32_t via, enum fc_record_type type,
                           struct fc_buf *body, const struct fc_sign_key *signers, uint32_t count)
 {
-    struct fc_buf record = {0};
+    struct fc_buf record = {};
     fc_world_sign(world, type, body, signers, count, &record);
     const enum fc_err err = fc_world_hand_in(world, via, fc_buf_span(&record));
     if (err != FC_OK)
@@ -30,11 +30,11 @@ void fc_world_stray_list(struct fc_world *world, uint32_t via)
                                    .version = world->charter.version + 1,
                                    .count = 1,
                                    .hashes = fc_span(text, sizeof text)};
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     if (fc_carry_body(&carry, &body) != FC_OK)
         abort();
     fc_world_say(world, "a stranger submits a carry list, at %s", world->nodes[via]->name);
-    submit_record(world, via, FC_RECORD_CARRY, &body, NULL, 0);
+    submit_record(world, via, FC_RECORD_CARRY, &body, nullptr, 0);
 }
 
 static struct fc_key imposed_key(const struct fc_world *world)
@@ -72,7 +72,7 @@ static void submit_certificate(struct fc_world *world, uint32_t via,
                                const struct fc_certificate *certificate,
                                const struct fc_sign_key *governors)
 {
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     if (fc_certificate_body(certificate, &body) != FC_OK)
         abort();
     /* `admit` is the number of governors who must sign a certificate. */
@@ -149,7 +149,7 @@ void fc_world_late_rival(struct fc_world *world, uint32_t via)
     rival.carried_count = 0;
     rival.carried = (struct fc_hash){{0}};
     for (int i = 0; i <= RIVAL_SUCCESSORS; i++) {
-        struct fc_buf body = {0};
+        struct fc_buf body = {};
         rival.version++;
         if (fc_charter_body(&rival, &body) != FC_OK)
             abort();
@@ -168,7 +168,7 @@ void fc_world_claim_node(struct fc_world *world, uint32_t owner, uint32_t via)
                                         .node_key = world->nodes[owner]->node_key,
                                         .seq = 1,
                                         .time_ms = fc_world_wall_ms(world, claimant)};
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     if (owner == via)
         return;
     if (fc_descriptor_body(&claim, &body) != FC_OK)

@@ -44,5 +44,5 @@ void fc_world_batch_finish(struct fc_world_batch *batch)
     for (uint32_t i = 0; i < batch->count; i++)
         fc_buf_finish(&batch->messages[i].bytes);
     free(batch->messages);
-    *batch = (struct fc_world_batch){0};
+    *batch = (struct fc_world_batch){};
 }

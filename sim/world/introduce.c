@@ -16,7 +16,7 @@ void fc_world_introduce(struct fc_world *world, uint32_t index, uint32_t at)
     const struct fc_world_node *node = world->nodes[index];
     const struct fc_ledger *ledger = fc_replica_ledger(world->nodes[at]->replica);
     struct fc_participant participant;
-    struct fc_buf record = {0};
+    struct fc_buf record = {};
     if (fc_ledger_participant(ledger, &node->participant, &participant) != FC_OK)
         return;
     fc_buf_append(&record, participant.certificate->record.bytes.data,

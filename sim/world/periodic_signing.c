@@ -33,7 +33,7 @@ void fc_world_heartbeat_if_due(struct fc_world *world, uint32_t at, uint32_t own
 {
     if (owner < world->config.feeds && fc_world_gate_is_open(world, at) &&
         is_heartbeat_due(world->nodes[at], world->nodes[owner]))
-        (void)fc_world_publish_as(world, FC_GATE_UNATTENDED, at, owner, NULL, 0);
+        (void)fc_world_publish_as(world, FC_GATE_UNATTENDED, at, owner, nullptr, 0);
 }
 
 void fc_world_checkpoint_if_due(struct fc_world *world, uint32_t at)

@@ -49,7 +49,7 @@ static enum fc_err save_store(struct fc_snapshot *snapshot, const struct fc_worl
 struct fc_snapshot *fc_snapshot_create(struct fc_world *world, uint32_t node)
 {
     if (node >= world->node_count || world->nodes[node]->life == 0)
-        return NULL;
+        return nullptr;
     struct fc_snapshot *snapshot = malloc(sizeof *snapshot);
     if (!snapshot)
         abort();
@@ -69,7 +69,7 @@ void fc_snapshot_restore(const struct fc_snapshot *snapshot, struct fc_world *wo
     fc_world_say(world, "%s is rolled back to its snapshot", node->name);
     if (node->kv)
         fc_kv_close(node->kv);
-    node->kv = NULL;
+    node->kv = nullptr;
     node->rollbacks++;
     if (fc_world_give_store(world, node, snapshot->store) != FC_OK)
         abort();

@@ -79,7 +79,7 @@ static enum fc_err try_step(struct fc_world_node *node, const struct fc_event *e
 void fc_world_step(struct fc_world *world, uint32_t index, struct fc_event event)
 {
     struct fc_world_node *node = world->nodes[index];
-    struct fc_effects effects = {0};
+    struct fc_effects effects = {};
     if (!node->up)
         return;
 
@@ -172,7 +172,7 @@ static void dial(struct fc_world *world, const struct fc_world_node *node,
 static void send(struct fc_world *world, const struct fc_world_node *node, fc_link link,
                  struct fc_span bytes)
 {
-    struct fc_buf tampered = {0};
+    struct fc_buf tampered = {};
     uint32_t to = fc_network_peer(world->network, node->index, link);
     struct fc_span sent = bytes;
     if (world->config.tamper && to != FC_WORLD_NONE) {

@@ -59,7 +59,7 @@ enum fc_err fc_verify_fix(struct fc_verify *verify, enum fc_fix_kind kind, enum 
 static enum fc_err mark_content_missing(struct fc_verify *verify, const struct fc_replica_row *row,
                                         struct fc_span key, bool rewrite_entry)
 {
-    struct fc_buf entry_buf = {0}, out = {0};
+    struct fc_buf entry_buf = {}, out = {};
     struct fc_entry entry;
     struct fc_hash key_hash;
     memcpy(key_hash.b, key.data + 4, sizeof key_hash.b);

@@ -163,7 +163,7 @@ static enum fc_err copy_and_switch(struct fc_scrub *scrub, size_t bytes, bool lo
     /* Too much has changed during the copy, so the pass starts again. */
     if (err == FC_E_AGAIN) {
         fc_rewrite_destroy(scrub->rewrite);
-        scrub->rewrite = NULL;
+        scrub->rewrite = nullptr;
         scrub->stage = STAGE_PURGE;
         return FC_OK;
     }
@@ -209,7 +209,7 @@ enum fc_err fc_scrub_step(struct fc_scrub *scrub, size_t bytes, bool long_reader
 
 enum fc_err fc_scrub_run(struct fc_replica *replica)
 {
-    struct fc_scrub *scrub = NULL;
+    struct fc_scrub *scrub = nullptr;
     enum fc_scrub_state state = FC_SCRUB_WORKING;
     /* Abandon the unfinished full syncs of an earlier run. Their rows may hold content that has
      * been deleted since. */

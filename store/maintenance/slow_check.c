@@ -17,7 +17,7 @@ struct step {
 
 static enum fc_err find_feed(struct step *step, const struct fc_hash *from)
 {
-    struct fc_kv_cursor *cursor = NULL;
+    struct fc_kv_cursor *cursor = nullptr;
     enum fc_err err = fc_kv_cursor_open(step->txn, FC_TABLE_FEED, &cursor);
     if (err != FC_OK)
         return err;
@@ -41,7 +41,7 @@ static enum fc_err find_bucket(const struct step *step, const struct fc_hash *ke
                                struct fc_prefix *prefix)
 {
     struct fc_hash expected = step->row.feed.root;
-    *prefix = (struct fc_prefix){0};
+    *prefix = (struct fc_prefix){};
     for (;;) {
         struct fc_subtree self, children[16];
         bool is_inner;
@@ -126,7 +126,7 @@ static enum fc_err check_feed(struct step *step, const struct fc_hash *key_hash,
 
 static enum fc_err check_next(struct step *step, struct fc_entry_id *position)
 {
-    struct fc_prefix bucket = {0}; /* at depth 0 it covers the whole feed */
+    struct fc_prefix bucket = {}; /* at depth 0 it covers the whole feed */
     enum fc_err err = find_feed(step, &position->participant);
     if (err != FC_OK)
         return err;
@@ -137,8 +137,8 @@ static enum fc_err check_next(struct step *step, struct fc_entry_id *position)
     if (!step->row.feed.damaged)
         err = check_feed(step, &position->key_hash, &bucket);
     if (err == FC_E_CORRUPT) {
-        fc_damage_report(step->replica, NULL);
-        bucket = (struct fc_prefix){0};
+        fc_damage_report(step->replica, nullptr);
+        bucket = (struct fc_prefix){};
     } else if (err != FC_OK) {
         return err;
     }

@@ -35,13 +35,13 @@ static struct fc_arena_block *add_block(struct fc_arena *arena, size_t size)
         capacity = size; /* near the limit, a block is only as large as needed */
     if (arena->bytes_max > 0 && capacity > arena->bytes_max - arena->total_bytes) {
         arena->over_limit = true;
-        return NULL;
+        return nullptr;
     }
 
     struct fc_arena_block *block =
         source ? source->allocate(sizeof *block + capacity) : malloc(sizeof *block + capacity);
     if (!block)
-        return NULL;
+        return nullptr;
     if (source && arena->blocks)
         source->advise_idle(arena->blocks, sizeof *block + arena->blocks->size);
 
@@ -55,7 +55,7 @@ static struct fc_arena_block *add_block(struct fc_arena *arena, size_t size)
 
 void *fc_arena_grow(struct fc_arena *arena, size_t size)
 {
-    return add_block(arena, size) ? fc_arena_alloc(arena, size) : NULL;
+    return add_block(arena, size) ? fc_arena_alloc(arena, size) : nullptr;
 }
 
 static void free_blocks(const struct fc_arena *arena, struct fc_arena_block *block)
@@ -74,7 +74,7 @@ char *fc_arena_copy(struct fc_arena *arena, struct fc_span text)
 {
     char *copy = fc_arena_alloc(arena, text.len + 1);
     if (!copy)
-        return NULL;
+        return nullptr;
     if (text.len > 0)
         memcpy(copy, text.data, text.len);
     copy[text.len] = '\0';
@@ -88,7 +88,7 @@ void fc_arena_clear(struct fc_arena *arena)
     if (!kept)
         return;
     free_blocks(arena, kept->next);
-    kept->next = NULL;
+    kept->next = nullptr;
     make_block_current(arena, kept);
     arena->total_bytes = kept->size;
     if (kept->size > KEPT_BYTES)
@@ -98,8 +98,8 @@ void fc_arena_clear(struct fc_arena *arena)
 void fc_arena_finish(struct fc_arena *arena)
 {
     free_blocks(arena, arena->blocks);
-    arena->blocks = NULL;
-    arena->at = arena->end = NULL;
+    arena->blocks = nullptr;
+    arena->at = arena->end = nullptr;
     arena->total_bytes = 0;
     arena->over_limit = false;
 }

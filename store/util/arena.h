@@ -2,8 +2,6 @@
 #ifndef FC_STORE_UTIL_ARENA_H
 #define FC_STORE_UTIL_ARENA_H
 
-#include <stdalign.h>
-
 #include "store/util/bytes.h"
 
 /* The allocator that supplies the arena's blocks. */

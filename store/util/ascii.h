@@ -63,7 +63,7 @@ static inline bool fc_ascii_is_one_of(struct fc_span text, const char *const *wo
 {
     while (*words && !fc_ascii_eq(text, *words))
         words++;
-    return *words != NULL;
+    return *words != nullptr;
 }
 
 /* Whether `text` is a UUID in the form of RFC 9562, section 4, in upper or lower case. */

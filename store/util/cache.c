@@ -14,8 +14,8 @@ struct fc_cache_entry {
     struct fc_cache_set *set;
     size_t bytes; /* what the entry adds to the cache's claim */
     uint32_t key_len;
-    bool referenced;           /* looked up since it was queued, which earns it a second chance */
-    _Alignas(8) uint8_t key[]; /* the value follows it */
+    bool referenced;          /* looked up since it was queued, which earns it a second chance */
+    alignas(8) uint8_t key[]; /* the value follows it */
 };
 
 struct fc_cache_set {
@@ -58,7 +58,7 @@ static void *value_of(struct fc_cache_entry *entry)
 static void enqueue(struct fc_cache *cache, struct fc_cache_entry *entry)
 {
     entry->older = cache->newest;
-    entry->newer = NULL;
+    entry->newer = nullptr;
     if (cache->newest)
         cache->newest->newer = entry;
     else
@@ -87,7 +87,7 @@ static void remove_entry(struct fc_cache *cache, struct fc_cache_entry *entry)
         at++;
     for (; at + 1 < WAYS; at++)
         ways[at] = ways[at + 1];
-    ways[at] = (struct way){0};
+    ways[at] = (struct way){};
 
     dequeue(cache, entry);
     fc_cache_claim_set(&cache->claim, cache->claim.bytes - entry->bytes);
@@ -98,7 +98,7 @@ static void remove_entry(struct fc_cache *cache, struct fc_cache_entry *entry)
 
 void *fc_cache_oldest(const struct fc_cache *cache)
 {
-    return cache->oldest ? value_of(cache->oldest) : NULL;
+    return cache->oldest ? value_of(cache->oldest) : nullptr;
 }
 
 void fc_cache_remove_oldest(struct fc_cache *cache)
@@ -123,7 +123,7 @@ void fc_cache_finish(struct fc_cache *cache)
 {
     fc_cache_enter(cache, 0);
     free(cache->sets);
-    cache->sets = NULL;
+    cache->sets = nullptr;
 }
 
 static struct fc_cache_set *set_of(const struct fc_cache *cache, struct fc_span key, uint32_t *tag)
@@ -156,12 +156,12 @@ static void put_first(struct fc_cache_set *set, size_t at, struct way way)
 void *fc_cache_find(struct fc_cache *cache, struct fc_span key)
 {
     if (!cache->sets)
-        return NULL;
+        return nullptr;
     uint32_t tag;
     struct fc_cache_set *set = set_of(cache, key, &tag);
     size_t at = find_way(set, key, tag);
     if (at == WAYS)
-        return NULL;
+        return nullptr;
     if (at > 0)
         put_first(set, at, set->ways[at]);
     set->ways[0].entry->referenced = true;
@@ -200,10 +200,10 @@ void *fc_cache_add(struct fc_cache *cache, struct fc_span key, size_t value_byte
     if (!cache->sets)
         cache->sets = calloc(cache->kind->sets, sizeof *cache->sets);
     if (!cache->sets)
-        return NULL;
+        return nullptr;
     struct fc_cache_entry *entry = malloc(block_bytes);
     if (!entry)
-        return NULL;
+        return nullptr;
 
     uint32_t tag;
     struct fc_cache_set *set = set_of(cache, key, &tag);

@@ -92,7 +92,7 @@ void fc_fields_put(struct fc_buf *out, const struct fc_member *members, const vo
 static struct fc_span get_optional(struct fc_unpack *in, size_t item_bytes, uint64_t max)
 {
     if (fc_unpack_nil(in))
-        return (struct fc_span){0};
+        return (struct fc_span){};
     struct fc_span bytes = fc_unpack_bin(in, max);
     if (bytes.len == 0 || bytes.len % item_bytes != 0)
         fc_unpack_fail(in, FC_E_FORMAT);

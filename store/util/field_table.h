@@ -28,7 +28,7 @@ struct fc_member {
 
 /* Makes the row for a member of the struct `type`. */
 #define FC_MEMBER_OF(kind, type, member, max)                                                      \
-    {kind, sizeof(((type *)0)->member), offsetof(type, member), max, NULL, NULL}
+    {kind, sizeof(((type *)0)->member), offsetof(type, member), max, nullptr, nullptr}
 
 /* Read and write an integer member of `size` bytes: a bool, or unsigned of 2, 4 or 8 bytes. */
 uint64_t fc_member_number(const void *at, size_t size);

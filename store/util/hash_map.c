@@ -25,7 +25,7 @@ void *fc_hash_map_get(const struct fc_hash_map *map, struct fc_span key)
         if (fc_span_eq(fc_span(entry + LENGTH_BYTES, fc_get_be32(entry)), key))
             return entry + aligned(LENGTH_BYTES + key.len);
     }
-    return NULL;
+    return nullptr;
 }
 
 enum fc_err fc_hash_map_add(struct fc_hash_map *map, struct fc_span key, const void *value,

@@ -16,7 +16,7 @@ static uint64_t max_entries(uint64_t slots)
 void fc_hash_table_finish(struct fc_hash_table *table)
 {
     free(table->slots);
-    *table = (struct fc_hash_table){0};
+    *table = (struct fc_hash_table){};
 }
 
 void fc_hash_table_clear(struct fc_hash_table *table)
@@ -56,7 +56,7 @@ enum fc_err fc_hash_table_reserve(struct fc_hash_table *table, uint32_t more)
 
     /* fc_wide_alloc is like malloc, but uses huge pages for large tables. */
     struct fc_hash_table larger = {.cap = (uint32_t)cap};
-    larger.slots = cap <= UINT32_MAX ? fc_wide_alloc(cap * sizeof *larger.slots) : NULL;
+    larger.slots = cap <= UINT32_MAX ? fc_wide_alloc(cap * sizeof *larger.slots) : nullptr;
     if (!larger.slots)
         return FC_E_NOMEM;
 

@@ -12,7 +12,7 @@ struct start_args {
     void *arg;
 };
 
-static _Thread_local enum fc_thread_role current_role;
+static thread_local enum fc_thread_role current_role;
 
 void fc_thread_set_role(const char *name, enum fc_thread_role role)
 {
@@ -62,7 +62,7 @@ bool fc_thread_start(struct fc_thread *thread, const char *name, enum fc_thread_
     (void)pthread_attr_setstacksize(&attributes, STACK_BYTES);
     block_signals(&old_mask);
     const bool started = pthread_create(&id, &attributes, thread_main, start) == 0;
-    pthread_sigmask(SIG_SETMASK, &old_mask, NULL);
+    pthread_sigmask(SIG_SETMASK, &old_mask, nullptr);
     pthread_attr_destroy(&attributes);
 
     if (!started)
@@ -77,6 +77,6 @@ bool fc_thread_start(struct fc_thread *thread, const char *name, enum fc_thread_
 void fc_thread_join(struct fc_thread *thread)
 {
     if (thread->started)
-        pthread_join(thread->id, NULL);
+        pthread_join(thread->id, nullptr);
     thread->started = false;
 }

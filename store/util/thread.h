@@ -3,7 +3,6 @@
 #define FC_STORE_UTIL_THREAD_H
 
 #include <pthread.h>
-#include <stdbool.h>
 
 /* A thread's role determines which data it may use; the comments below list that data. The main
  * thread has the role FC_THREAD_LOOP. */

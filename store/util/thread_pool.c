@@ -82,18 +82,18 @@ static void *worker_main(void *arg)
         }
     }
     pthread_mutex_unlock(&pool->lock);
-    return NULL;
+    return nullptr;
 }
 
 /* Creates a thread's private state with the plan's callback, if it has one. Returns false if memory
  * runs out. */
 static bool create_thread_state(struct fc_thread_pool *pool, void **thread_state)
 {
-    *thread_state = NULL;
+    *thread_state = nullptr;
     if (!pool->plan.equip)
         return true;
     *thread_state = pool->plan.equip(pool->plan.ctx);
-    return *thread_state != NULL;
+    return *thread_state != nullptr;
 }
 
 static void destroy_thread_state(struct fc_thread_pool *pool, void *thread_state)
@@ -131,14 +131,14 @@ enum fc_err fc_thread_pool_create(const struct fc_thread_pool_plan *plan,
     pool->workers_max = threads > 1 ? (uint32_t)threads - 1 : 0;
     if (pool->workers_max > THREADS_MAX)
         pool->workers_max = THREADS_MAX;
-    pthread_mutex_init(&pool->lock, NULL);
-    pthread_cond_init(&pool->job_available, NULL);
-    pthread_cond_init(&pool->job_done, NULL);
+    pthread_mutex_init(&pool->lock, nullptr);
+    pthread_cond_init(&pool->job_available, nullptr);
+    pthread_cond_init(&pool->job_done, nullptr);
 
     if (create_thread_state(pool, &pool->thread_state))
         return FC_OK;
     fc_thread_pool_destroy(pool);
-    *out = NULL;
+    *out = nullptr;
     return FC_E_NOMEM;
 }
 
@@ -185,7 +185,7 @@ void *fc_thread_pool_take(struct fc_thread_pool *pool)
 {
     struct slot *slot = slot_of(pool, pool->next_to_take);
     if (pool->next_to_take == pool->next_to_put)
-        return NULL;
+        return nullptr;
 
     pthread_mutex_lock(&pool->lock);
     while (!slot->done) {
@@ -215,7 +215,7 @@ struct fc_thread_pool *fc_thread_pool_run_one(size_t (*run)(void *ctx, void *thr
     struct fc_thread_pool *pool;
     if (fc_thread_pool_create(&plan, &pool) != FC_OK || !fc_thread_pool_add_thread(pool)) {
         fc_thread_pool_destroy(pool);
-        return NULL;
+        return nullptr;
     }
     fc_thread_pool_put(pool, job);
     return pool;

@@ -157,7 +157,7 @@ bool fc_url_query_get(const char *url, const char *name, char out[FC_URL_BYTES])
     for (struct fc_span query = fc_url_query(url); fc_url_next_parameter(&query, &parameter);) {
         if (!fc_span_eq(parameter.name, fc_span_str(name)))
             continue;
-        struct fc_buf decoded = {0};
+        struct fc_buf decoded = {};
         /* A value that cannot be decoded is returned as written. */
         if (fc_percent_decode(parameter.value, true, &decoded) == FC_OK && decoded.len > 0)
             parameter.value = fc_buf_span(&decoded);
@@ -188,7 +188,7 @@ void fc_url_query_without(const char *url, const char *const *names, char out[FC
 
 bool fc_url_query_add(char url[FC_URL_BYTES], const char *name, const char *value)
 {
-    struct fc_buf encoded = {0};
+    struct fc_buf encoded = {};
     size_t used = strlen(url), space_left = FC_URL_BYTES - used;
     char separator = strchr(url, '?') ? '&' : '?';
     fc_percent_encode(fc_span_str(value), &encoded);

@@ -35,17 +35,17 @@ static void write_dataset(unsigned number, struct fc_buf *out)
 
 static void read_statements(struct fc_span text)
 {
-    const struct fc_statements_options options = {0};
-    struct fc_arena arena = {0};
+    const struct fc_statements_options options = {};
+    struct fc_arena arena = {};
     struct fc_statements statements;
-    bench_check(fc_statements_read(text, &options, &arena, &statements, NULL), "statements");
+    bench_check(fc_statements_read(text, &options, &arena, &statements, nullptr), "statements");
     fc_arena_finish(&arena);
 }
 
 static void read_description(struct fc_span text)
 {
     struct fc_document document;
-    bench_check(fc_document_read(text, &document, NULL), "a description");
+    bench_check(fc_document_read(text, &document, nullptr), "a description");
     fc_document_finish(&document);
 }
 
@@ -67,11 +67,11 @@ void bench_describe(struct bench *bench)
 {
     static const char *const names[] = {"describe_offer_statements_us", "describe_offer_us",
                                         "describe_dataset_statements_us", "describe_dataset_us",
-                                        NULL};
+                                        nullptr};
     if (!bench_wants(bench, names))
         return;
     for (size_t kind = 0; kind < 2; kind++) {
-        struct fc_buf documents[DOCUMENTS] = {0};
+        struct fc_buf documents[DOCUMENTS] = {};
         for (unsigned i = 0; i < DOCUMENTS; i++)
             if (kind == 0)
                 offer_write(i, 0, &documents[i]);

@@ -35,7 +35,7 @@ struct model {
 static void put(struct fc_txn *txn, enum fc_table table, struct fc_span key, size_t bytes,
                 uint64_t says)
 {
-    uint8_t value[ROWS_BYTES] = {0};
+    uint8_t value[ROWS_BYTES] = {};
     fc_put_be64(value, says);
     bench_check(fc_kv_append(txn, table, key, fc_span(value, bytes)), "a row");
 }
@@ -127,7 +127,7 @@ static double written_mb(void)
     FILE *io = fopen("/proc/self/io", "r");
     while (io && fgets(line, sizeof line, io))
         if (strncmp(line, "wchar:", 6) == 0)
-            bytes = strtod(line + 6, NULL);
+            bytes = strtod(line + 6, nullptr);
     if (io)
         (void)fclose(io);
     return bytes / 1e6;
@@ -201,7 +201,7 @@ static void measure(struct bench *bench, const struct fixture *fixture, enum lay
 
 void bench_layout(struct bench *bench)
 {
-    static const char *const names[] = {"layout_key", "layout_arrival", "layout_log", NULL};
+    static const char *const names[] = {"layout_key", "layout_arrival", "layout_log", nullptr};
     struct fixture fixture;
     if (!bench_wants(bench, names))
         return;

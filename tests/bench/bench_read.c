@@ -27,7 +27,7 @@ static struct fc_buf make(void (*put)(FILE *out, int i), const char *head, const
 {
     char *text;
     size_t len;
-    struct fc_buf made = {0};
+    struct fc_buf made = {};
     FILE *out = open_memstream(&text, &len);
     if (!out)
         bench_die("no memory");
@@ -82,9 +82,9 @@ static struct fc_rdf *read_text(enum fc_rdf_syntax syntax, struct fc_span text)
 {
     struct fc_rdf *rdf;
     struct fc_error fault;
-    struct fc_rdf_diagnostics odds = {0};
+    struct fc_rdf_diagnostics odds = {};
     bench_check(fc_rdf_create(&rdf), "a graph");
-    enum fc_err err = fc_rdf_read(rdf, syntax, text, NULL, &odds, &fault);
+    enum fc_err err = fc_rdf_read(rdf, syntax, text, nullptr, &odds, &fault);
     if (err != FC_OK || fc_rdf_diagnostics_count_lossy(&odds) > 0)
         bench_die("line %u: %s", fault.line, fault.text);
     fc_rdf_diagnostics_finish(&odds);
@@ -110,7 +110,7 @@ static double read_memory(enum fc_rdf_syntax syntax, struct fc_span text)
         _exit(write(ends[1], &ratio, sizeof ratio) != sizeof ratio);
     }
     if (child < 0 || read(ends[0], &ratio, sizeof ratio) != sizeof ratio ||
-        waitpid(child, NULL, 0) != child)
+        waitpid(child, nullptr, 0) != child)
         bench_die("no figure of memory");
     close(ends[0]);
     close(ends[1]);
@@ -131,7 +131,8 @@ static SerdStatus count(void *handle, SerdStatementFlags flags, const SerdNode *
 static void serd_read(SerdSyntax syntax, const struct fc_buf *text)
 {
     size_t statements = 0;
-    SerdReader *reader = serd_reader_new(syntax, &statements, NULL, NULL, NULL, count, NULL);
+    SerdReader *reader =
+        serd_reader_new(syntax, &statements, nullptr, nullptr, nullptr, count, nullptr);
     if (serd_reader_read_string(reader, text->data) != SERD_SUCCESS || statements == 0)
         bench_die("serd reads none of it");
     serd_reader_free(reader);
@@ -140,7 +141,7 @@ static void serd_read(SerdSyntax syntax, const struct fc_buf *text)
 static void yajl_read(const struct fc_buf *text)
 {
     static const yajl_callbacks none;
-    yajl_handle handle = yajl_alloc(&none, NULL, NULL);
+    yajl_handle handle = yajl_alloc(&none, nullptr, nullptr);
     if (yajl_parse(handle, text->data, text->len) != yajl_status_ok ||
         yajl_complete_parse(handle) != yajl_status_ok)
         bench_die("yajl reads none of it");
@@ -194,11 +195,11 @@ static const char credential[] =
 static void credential_times(double *whole, double *order)
 {
     const struct fc_graph_options options = {FC_CANON_SHA256, true, FC_CANON_WORK};
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     const struct fc_json_view *view;
     struct fc_error fault;
-    struct fc_buf out = {0}, gap = {0};
-    bench_check(fc_json_view_read(&arena, fc_span_str(credential), NULL, &view, &fault), "JSON");
+    struct fc_buf out = {}, gap = {};
+    bench_check(fc_json_view_read(&arena, fc_span_str(credential), nullptr, &view, &fault), "JSON");
     double start = bench_cpu_s();
     for (int i = 0; i < CREDENTIALS; i++) {
         fc_buf_clear(&out);
@@ -210,7 +211,7 @@ static void credential_times(double *whole, double *order)
     start = bench_cpu_s();
     for (int i = 0; i < CREDENTIALS; i++) {
         fc_buf_clear(&out);
-        bench_check(fc_canon(rdf, FC_CANON_SHA256, FC_CANON_WORK, &out, NULL), "canonical form");
+        bench_check(fc_canon(rdf, FC_CANON_SHA256, FC_CANON_WORK, &out, nullptr), "canonical form");
     }
     *order = (bench_cpu_s() - start) * 1e6 / CREDENTIALS;
     fc_rdf_destroy(rdf);
@@ -225,7 +226,7 @@ static struct fc_buf as_ntriples(const struct fc_buf *turtle)
 {
     char *text;
     size_t len;
-    struct fc_buf made = {0};
+    struct fc_buf made = {};
     struct fc_rdf *rdf = read_text(FC_RDF_TURTLE, fc_buf_span(turtle));
     FILE *out = open_memstream(&text, &len);
     fc_rdf_sort(rdf);
@@ -253,7 +254,7 @@ static void figures(struct bench *bench, const char *name, enum fc_rdf_syntax sy
 /* Decoding a JWT's payload, compared with libsodium. */
 static void base64url_figure(struct bench *bench)
 {
-    struct fc_buf text = {0}, out = {0};
+    struct fc_buf text = {}, out = {};
     fc_base64url_encode(fc_span_str(credential), &text);
     double start = bench_cpu_s();
     for (int i = 0; i < CREDENTIALS; i++) {
@@ -262,8 +263,8 @@ static void base64url_figure(struct bench *bench)
     }
     double between = bench_cpu_s(), mb = (double)text.len * CREDENTIALS / 1e6;
     for (int i = 0; i < CREDENTIALS; i++)
-        if (sodium_base642bin(out.data, out.len, (const char *)text.data, text.len, NULL, NULL,
-                              NULL, sodium_base64_VARIANT_URLSAFE_NO_PADDING) != 0)
+        if (sodium_base642bin(out.data, out.len, (const char *)text.data, text.len, nullptr,
+                              nullptr, nullptr, sodium_base64_VARIANT_URLSAFE_NO_PADDING) != 0)
             bench_die("libsodium cannot decode the text");
     double limit = mb / (bench_cpu_s() - between);
     bench_figure(bench, "read_base64url_mb_per_s", mb / (between - start), "MB/s", BENCH_HIGHER,
@@ -277,8 +278,8 @@ void bench_read(struct bench *bench)
     static const char *const names[] = {
         "read_turtle_mb_per_s", "read_turtle_memory",   "read_ntriples_mb_per_s",
         "read_ntriples_memory", "read_jsonld_mb_per_s", "read_jsonld_memory",
-        "canonical_us",         "credential_us",        NULL};
-    static const char *const base64_names[] = {"read_base64url_mb_per_s", NULL};
+        "canonical_us",         "credential_us",        nullptr};
+    static const char *const base64_names[] = {"read_base64url_mb_per_s", nullptr};
     double whole, order;
     if (bench_wants(bench, base64_names))
         base64url_figure(bench);

@@ -28,7 +28,7 @@ static const char *const names[] = {"restricted_view_s",
                                     "restricted_facets_private_p99_ms",
                                     "restricted_facets_public_ms",
                                     "restricted_facets_public_p99_ms",
-                                    NULL};
+                                    nullptr};
 
 /* For the fixture's callbacks, which have no context. Entries are numbered: the groups first. */
 static struct {
@@ -66,7 +66,7 @@ static struct fc_group_key group_key(uint64_t number)
 
 static struct fc_restricted_id id_of(uint64_t number)
 {
-    struct fc_buf name = {0};
+    struct fc_buf name = {};
     catalogue_key(provider.first_offer + number, &name);
     struct fc_restricted_id id = number < provider.groups
                                      ? fc_restricted_group_id(&provider.naming, fc_buf_span(&name))
@@ -96,17 +96,17 @@ static void write_encrypted(uint64_t number, uint32_t revision, struct fc_buf *o
                                                   .naming_secret = provider.naming,
                                                   .members = &member,
                                                   .member_count = 1};
-        bench_check(fc_restricted_group_seal(&group, &place, &provider.key, &seed, out, NULL),
+        bench_check(fc_restricted_group_seal(&group, &place, &provider.key, &seed, out, nullptr),
                     "group");
         return;
     }
-    struct fc_buf real_key = {0}, document = {0};
+    struct fc_buf real_key = {}, document = {};
     catalogue_key(provider.first_offer + number, &real_key);
     catalogue_write(provider.first_offer + number, revision, &document);
     const struct fc_restricted_offer offer = {fc_buf_span(&real_key),
                                               fc_span_str("application/ld+json"), FC_STATUS_ACTIVE,
                                               fc_buf_span(&document)};
-    bench_check(fc_restricted_offer_seal(&offer, &place, &key, &seed, out, NULL), "offer");
+    bench_check(fc_restricted_offer_seal(&offer, &place, &key, &seed, out, nullptr), "offer");
     fc_buf_finish(&real_key);
     fc_buf_finish(&document);
 }
@@ -115,7 +115,7 @@ static void publish(struct fixture *fixture, struct fc_replica *replica, unsigne
 {
     for (unsigned i = 0; i < count; i += BATCH) {
         bench_check(fc_kv_reserve(fc_replica_kv(replica), 256u << 20), "reserve");
-        fixture_publish(fixture, replica, i, count - i < BATCH ? count - i : BATCH, 0, NULL);
+        fixture_publish(fixture, replica, i, count - i < BATCH ? count - i : BATCH, 0, nullptr);
     }
     for (bool more = true; more;) {
         bench_check(fc_replica_begin(replica), "begin");
@@ -176,7 +176,7 @@ static void open_view(struct restricted *all, bool is_new)
     bench_note(all->bench,
                "%u entries, %u of them restricted in %u groups; the view took %.2f s elapsed",
                all->bench->documents, all->offers, provider.groups, bench_now_s() - start);
-    bench_figure(all->bench, "restricted_view_s", cpu, "s", BENCH_LOWER, 0, NULL);
+    bench_figure(all->bench, "restricted_view_s", cpu, "s", BENCH_LOWER, 0, nullptr);
 }
 
 /* -- searching --------------------------------------------------------------------------------- */
@@ -210,13 +210,13 @@ static void make_query(const struct kind *kind, uint64_t number, struct fc_query
     snprintf(text, sizeof text, "%s%s%s %s", kind->before, words[0], kind->after, words[1]);
     fc_query_init(query);
     query->together = true;
-    bench_check(fc_query_parse(query, fc_span_str(text), NULL), text);
+    bench_check(fc_query_parse(query, fc_span_str(text), nullptr), text);
 }
 
 /* Returns the total. A reader's search includes getting a snapshot of its view. */
 static uint64_t search(struct restricted *all, enum side side, const struct fc_query *query)
 {
-    struct fc_private_snapshot snapshot = {0};
+    struct fc_private_snapshot snapshot = {};
     struct fc_query_result *result;
     if (side == PRIVATE) {
         bench_check(

@@ -70,8 +70,8 @@ static void measure(struct bench *bench, uint32_t entries, const char *const nam
     fixture_path(&fixture, "copy", copy);
     struct fc_replica *replica = fixture_open_index(&fixture, "store");
     for (uint32_t from = 0; from < entries; from += DELTA_ENTRIES)
-        fixture_publish(&fixture, replica, from, DELTA_ENTRIES, 0, NULL);
-    fixture_publish(&fixture, replica, 0, entries / 100, 1, NULL);
+        fixture_publish(&fixture, replica, from, DELTA_ENTRIES, 0, nullptr);
+    fixture_publish(&fixture, replica, 0, entries / 100, 1, nullptr);
     double before = file_mb(data), floor = copy_file(data, copy);
     double seconds = run_pass(replica, &longest);
     bench_figure(bench, names[0], seconds, "s", BENCH_LOWER, floor,
@@ -85,6 +85,6 @@ static void measure(struct bench *bench, uint32_t entries, const char *const nam
 
 void bench_scrub(struct bench *bench)
 {
-    measure(bench, 10000, (const char *const[]){"scrub_10k_s", "scrub_10k_pause_ms", NULL});
-    measure(bench, 100000, (const char *const[]){"scrub_100k_s", "scrub_100k_pause_ms", NULL});
+    measure(bench, 10000, (const char *const[]){"scrub_10k_s", "scrub_10k_pause_ms", nullptr});
+    measure(bench, 100000, (const char *const[]){"scrub_100k_s", "scrub_100k_pause_ms", nullptr});
 }

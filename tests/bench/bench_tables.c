@@ -20,8 +20,8 @@ static void require(bool condition)
 static void compare(struct bench *bench, const char *name, void (*special_job)(void),
                     void (*common_job)(void))
 {
-    double best[2] = {0};
-    if (!bench_wants(bench, (const char *const[]){name, NULL}))
+    double best[2] = {};
+    if (!bench_wants(bench, (const char *const[]){name, nullptr}))
         return;
     for (unsigned i = 0; i < 2 * ROUNDS; i++) {
         double start = bench_cpu_s();
@@ -42,11 +42,11 @@ static uint64_t id_of(uint64_t number)
 
 static void recent_special(void)
 {
-    struct fc_recents recents = {0};
+    struct fc_recents recents = {};
     for (uint32_t i = 0; i < ADDS; i++) {
-        require(fc_recents_add(&recents, id_of(i), 0) != NULL);
+        require(fc_recents_add(&recents, id_of(i), 0) != nullptr);
         for (uint32_t k = 0; k < LOOKUPS_PER_ADD; k++)
-            require(fc_recents_find(&recents, id_of(i - i % (k + 1))) != NULL);
+            require(fc_recents_find(&recents, id_of(i - i % (k + 1))) != nullptr);
     }
     fc_recents_finish(&recents);
 }
@@ -68,7 +68,7 @@ static bool has_id(const struct fc_hash_table *table, const struct ring_entry *r
 static void recent_common(void)
 {
     static struct ring_entry ring[FC_RECENTS_MAX];
-    struct fc_hash_table table = {0};
+    struct fc_hash_table table = {};
     for (uint32_t i = 0; i < ADDS; i++) {
         uint32_t at = i % FC_RECENTS_MAX;
         require(!has_id(&table, ring, id_of(i)));
@@ -89,9 +89,9 @@ static void compare_terms(struct bench *bench)
 {
     static const char name[] = "table_terms_bytes";
     struct fc_rdf *rdf;
-    struct fc_hash_table table = {0};
+    struct fc_hash_table table = {};
     double special_bytes = 0, common_bytes = 0;
-    if (!bench_wants(bench, (const char *const[]){name, NULL}))
+    if (!bench_wants(bench, (const char *const[]){name, nullptr}))
         return;
     bench_check(fc_rdf_create(&rdf), "creating a graph");
     const struct fc_rdf_terms *terms = &rdf->terms;

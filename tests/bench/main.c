@@ -30,7 +30,7 @@ int main(int argc, char **argv)
                        &bench.deltas) != 4)
                 bench_die("--many takes four numbers");
         } else if (strcmp(argv[i], "--documents") == 0 && i + 1 < argc) {
-            bench.documents = (unsigned)strtoul(argv[++i], NULL, 10);
+            bench.documents = (unsigned)strtoul(argv[++i], nullptr, 10);
             if (bench.documents < 1000)
                 bench_die("--documents takes a number, 1000 at least");
         } else {

@@ -19,7 +19,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         abort();
     enum fc_err err =
         fc_rdf_read(rdf, data[0] & 1 ? FC_RDF_NQUADS : FC_RDF_TRIG, fc_span(data + 1, size - 1),
-                    data[0] & 8 ? "https://e/" : NULL, data[0] & 2 ? &odds : NULL, &fault);
+                    data[0] & 8 ? "https://e/" : nullptr, data[0] & 2 ? &odds : nullptr, &fault);
     if (err != FC_OK && !fault.text[0])
         abort();
     fc_rdf_sort(rdf);

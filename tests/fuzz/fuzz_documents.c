@@ -8,7 +8,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    struct fc_buf hold = {0}, again = {0};
+    struct fc_buf hold = {}, again = {};
     struct fc_span document, same;
     struct fc_error fault;
     enum fc_err err = fc_documents_single(fc_span(data, size), &hold, &document, &fault);

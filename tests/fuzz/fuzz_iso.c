@@ -10,9 +10,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     const struct fc_catalogue_file file = {"fuzz", "https://geo.example/", fc_span(data, size)};
-    struct fc_catalogue catalogue = {0};
-    struct fc_csw_response response = {0};
-    struct fc_error fault = {0};
+    struct fc_catalogue catalogue = {};
+    struct fc_csw_response response = {};
+    struct fc_error fault = {};
     if (fc_rdf_create(&catalogue.rdf) != FC_OK)
         abort();
     (void)fc_iso_is_file(file.bytes);
@@ -22,7 +22,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     (void)fc_oai_dc_converter.is(file.bytes);
     if (fc_oai_dc_converter.convert(&catalogue, &file, &fault) == FC_E_FORMAT && !fault.text[0])
         abort();
-    (void)!fc_csw_response_read(file.bytes, &response, NULL);
+    (void)!fc_csw_response_read(file.bytes, &response, nullptr);
     fc_catalogue_finish(&catalogue);
     return 0;
 }

@@ -8,10 +8,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
 static void write_and_read(const struct fc_issuers *issuers)
 {
-    struct fc_buf first = {0}, second = {0};
+    struct fc_buf first = {}, second = {};
     struct fc_issuers again;
     fc_issuers_write(issuers->items, issuers->count, &first);
-    if (fc_issuers_parse(fc_buf_span(&first), &again, NULL) != FC_OK ||
+    if (fc_issuers_parse(fc_buf_span(&first), &again, nullptr) != FC_OK ||
         again.count != issuers->count)
         abort();
     fc_issuers_write(again.items, again.count, &second);
@@ -25,7 +25,7 @@ static void write_and_read(const struct fc_issuers *issuers)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct fc_issuers issuers;
-    struct fc_error fault = {0};
+    struct fc_error fault = {};
     if (fc_issuers_parse(fc_span(data, size), &issuers, &fault) == FC_OK)
         write_and_read(&issuers);
     else if (issuers.count > 0 || issuers.state != FC_ISSUERS_MALFORMED || !fault.text[0])

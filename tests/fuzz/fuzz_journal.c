@@ -13,7 +13,7 @@ static void take_all(struct fc_span changes)
 {
     struct fc_span rest = changes;
     struct fc_journal_change change;
-    struct fc_buf again = {0};
+    struct fc_buf again = {};
     while (fc_journal_change_take(&rest, &change))
         fc_journal_change_add(&again, &change);
     if (!again.failed &&
@@ -26,7 +26,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     const struct fc_journal_state base = {.number = UINT64_MAX - 1};
     struct fc_journal_left left;
-    struct fc_buf file = {0};
+    struct fc_buf file = {};
     if (fc_crypto_init() != FC_OK)
         abort();
     take_all(fc_span(data, size));

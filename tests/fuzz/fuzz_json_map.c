@@ -9,9 +9,9 @@
 
 static void convert(const struct fc_converter *converter, struct fc_span bytes)
 {
-    struct fc_catalogue catalogue = {0};
-    struct fc_error fault = {0};
-    const struct fc_catalogue_file file = {"fuzz.json", NULL, bytes};
+    struct fc_catalogue catalogue = {};
+    struct fc_error fault = {};
+    const struct fc_catalogue_file file = {"fuzz.json", nullptr, bytes};
     (void)converter->is(bytes);
     enum fc_err err = converter->convert(&catalogue, &file, &fault);
     assert(err == FC_OK || err == FC_E_NOMEM || (err == FC_E_FORMAT && fault.text[0]));
@@ -26,8 +26,8 @@ static void check_link(void *ctx, const char *address)
 
 static void harvest(const struct fc_harvester *kind, const char *url, struct fc_span bytes)
 {
-    struct fc_error fault = {0};
-    struct fc_catalogue catalogue = {0};
+    struct fc_error fault = {};
+    struct fc_catalogue catalogue = {};
     const struct fc_source_link_sink leads = {.add = check_link};
     struct fc_source_page page = {
         .url = url, .final_url = url, .media_type = "", .next_link = "", .body = bytes};

@@ -42,7 +42,7 @@ static enum fc_err take(void *ctx, const struct fc_ld_statement *statement)
     struct sum *sum = ctx;
     for (size_t i = 0; i < FC_LD_TERMS; i++) {
         const struct fc_rdf_term *term = &statement->parts[i]->term;
-        require(term->text.data != NULL);
+        require(term->text.data != nullptr);
         bool own = term->kind == FC_RDF_BLANK && term->text.data[0] != ':';
         sum->value = own ? (sum->value ^ place_of(sum, term->text)) * 0x100000001b3u
                          : hash(sum->value ^ term->kind, term->text);
@@ -80,11 +80,11 @@ static bool read_all(const struct fc_ld_options *options, struct fc_span text, s
 {
     struct fc_ld *ld;
     const struct fc_ld_items *items;
-    struct sum again = {0};
+    struct sum again = {};
     struct fc_ld_options straight = *options;
     bool more = true;
     require(fc_ld_create(options, &ld) == FC_OK);
-    enum fc_err err = fc_ld_expand(ld, text, NULL, &items);
+    enum fc_err err = fc_ld_expand(ld, text, nullptr, &items);
     if (err == FC_OK)
         err = fc_ld_to_rdf(ld, items, take, sum);
     require(err == FC_OK ||
@@ -92,7 +92,7 @@ static bool read_all(const struct fc_ld_options *options, struct fc_span text, s
     fc_ld_destroy(ld);
     straight.ctx = &again;
     require(fc_ld_create(&straight, &ld) == FC_OK);
-    for (fc_ld_open(ld, text, NULL); err == FC_OK && more;)
+    for (fc_ld_open(ld, text, nullptr); err == FC_OK && more;)
         require(fc_ld_next(ld, take, &again, &more) == FC_OK);
     if (err == FC_OK)
         require(again.value == sum->value && again.count == sum->count && again.odd == sum->odd);
@@ -102,7 +102,7 @@ static bool read_all(const struct fc_ld_options *options, struct fc_span text, s
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    struct sum strict = {0}, told = {0};
+    struct sum strict = {}, told = {};
     if (size == 0)
         return 0;
     struct fc_ld_options options = {

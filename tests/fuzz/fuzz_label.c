@@ -26,7 +26,7 @@ static void read_credential(const struct fc_signed_credential *credential, struc
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     struct fc_signed_credentials all;
     struct fc_register_row row;
     if (fc_signed_credentials_read(fc_span(data, size), &arena, &all) == FC_OK)

@@ -10,13 +10,14 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
 static void try_mirrors(struct fc_span data)
 {
-    struct fc_mirrors mirrors, again = {0};
-    struct fc_error fault = {0};
-    struct fc_buf text = {0};
+    struct fc_mirrors mirrors, again = {};
+    struct fc_error fault = {};
+    struct fc_buf text = {};
     if (fc_mirrors_parse(data, &mirrors, &fault) != FC_OK && (mirrors.count > 0 || !fault.text[0]))
         abort();
     fc_mirrors_write(&mirrors, &text);
-    if (fc_mirrors_parse(fc_buf_span(&text), &again, NULL) != FC_OK || again.count != mirrors.count)
+    if (fc_mirrors_parse(fc_buf_span(&text), &again, nullptr) != FC_OK ||
+        again.count != mirrors.count)
         abort();
     fc_mirrors_finish(&mirrors);
     fc_mirrors_finish(&again);
@@ -25,9 +26,9 @@ static void try_mirrors(struct fc_span data)
 
 static void try_identities(struct fc_span data)
 {
-    struct fc_identities identities, again = {0};
-    struct fc_error fault = {0};
-    struct fc_buf text = {0};
+    struct fc_identities identities, again = {};
+    struct fc_error fault = {};
+    struct fc_buf text = {};
     if (fc_identities_parse(data, &identities, &fault) != FC_OK &&
         (identities.count > 0 || !fault.text[0]))
         abort();
@@ -37,7 +38,7 @@ static void try_identities(struct fc_span data)
         fc_member_identity_write(&identities.items[i], &text);
     }
     fc_buf_text(&text, "]}");
-    if (fc_identities_parse(fc_buf_span(&text), &again, NULL) != FC_OK ||
+    if (fc_identities_parse(fc_buf_span(&text), &again, nullptr) != FC_OK ||
         again.count != identities.count)
         abort();
     fc_identities_finish(&identities);

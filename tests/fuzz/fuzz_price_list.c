@@ -11,9 +11,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
 static enum fc_err check_document(void *ctx, const char *key, struct fc_span bytes)
 {
-    struct fc_document document = {0};
+    struct fc_document document = {};
     (void)ctx;
-    if (fc_document_identify(bytes, &document, NULL) != FC_OK || strcmp(document.key, key) != 0)
+    if (fc_document_identify(bytes, &document, nullptr) != FC_OK || strcmp(document.key, key) != 0)
         abort();
     fc_document_finish(&document);
     return FC_OK;
@@ -23,12 +23,12 @@ static enum fc_err check_document(void *ctx, const char *key, struct fc_span byt
 static void check_rates(struct fc_span bytes)
 {
     const uint64_t now_ms = 1900000000000;
-    struct fc_price_list list = {0};
+    struct fc_price_list list = {};
     struct fc_list_entry entry = {FC_RATES_URL, {now_ms, FC_LIST_MAX_AGE_DAYS, false}};
     struct fc_rates rates;
-    struct fc_buf content = {0};
+    struct fc_buf content = {};
     if (fc_ecb_rates_detect(bytes) &&
-        fc_ecb_rates_read(bytes, now_ms, &list, &(struct fc_error){0}) == FC_OK) {
+        fc_ecb_rates_read(bytes, now_ms, &list, &(struct fc_error){}) == FC_OK) {
         fc_rates_entry_write(&entry, &list.rates, &content);
         if (!fc_rates_entry_read(fc_buf_span(&content), &entry, &rates))
             abort();
@@ -38,8 +38,8 @@ static void check_rates(struct fc_span bytes)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    struct fc_buf json = {0};
-    struct fc_error error = {0};
+    struct fc_buf json = {};
+    struct fc_error error = {};
     struct fc_list_entry entry;
     struct fc_price_list list = {.settings.url = "https://cloud.example/prices"};
     struct fc_rates rates;
@@ -48,7 +48,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (fc_response_normalise(fc_span(data, size), true, &json, &error) == FC_OK &&
         fc_listed_offers_detect(fc_buf_span(&json)) &&
         fc_price_list_add(&list, "", fc_buf_span(&json), &error) == FC_OK)
-        (void)!fc_listed_offers_read(&list, NULL, &(struct fc_list_sink){.each = check_document},
+        (void)!fc_listed_offers_read(&list, nullptr, &(struct fc_list_sink){.each = check_document},
                                      &error);
     fc_price_list_finish(&list);
     fc_buf_finish(&json);

@@ -18,9 +18,9 @@ struct parts {
 
 static struct fc_span next_part(struct fc_span *rest)
 {
-    const uint8_t *zero = rest->len ? memchr(rest->data, 0, rest->len) : NULL;
+    const uint8_t *zero = rest->len ? memchr(rest->data, 0, rest->len) : nullptr;
     struct fc_span part = zero ? fc_span(rest->data, (size_t)(zero - rest->data)) : *rest;
-    *rest = zero ? fc_span(zero + 1, rest->len - part.len - 1) : fc_span(NULL, 0);
+    *rest = zero ? fc_span(zero + 1, rest->len - part.len - 1) : fc_span(nullptr, 0);
     return part;
 }
 

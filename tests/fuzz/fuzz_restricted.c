@@ -17,10 +17,10 @@ static void require(bool holds)
 static void read_offer(struct fc_span text)
 {
     struct fc_restricted_opened opened;
-    struct fc_buf again = {0};
-    if (fc_restricted_offer_open(text, &e.offer_place, e.keys, 2, &opened, NULL) == FC_OK)
+    struct fc_buf again = {};
+    if (fc_restricted_offer_open(text, &e.offer_place, e.keys, 2, &opened, nullptr) == FC_OK)
         require(fc_restricted_offer_seal(&opened.offer, &e.offer_place, e.keys, &e.seed, &again,
-                                         NULL) == FC_OK);
+                                         nullptr) == FC_OK);
     else
         require(!opened.plain.data && !opened.offer.document.data);
     fc_restricted_opened_finish(&opened);
@@ -30,14 +30,15 @@ static void read_offer(struct fc_span text)
 static void read_group(struct fc_span text)
 {
     struct fc_restricted_group group;
-    enum fc_err err = fc_restricted_group_recover(text, &e.group_place, &e.provider, &group, NULL);
+    enum fc_err err =
+        fc_restricted_group_recover(text, &e.group_place, &e.provider, &group, nullptr);
     require(err == FC_OK ? group.key_count > 0 : !group.keys && !group.members);
     fc_restricted_group_finish(&group);
 }
 
 static void read_as_plaintext(struct fc_span input, bool is_group)
 {
-    struct fc_buf plain = {0}, text = {0};
+    struct fc_buf plain = {}, text = {};
     struct fc_jwe_secrets secrets;
     fc_buf_append(&plain, input.data, input.len);
     fc_jwe_secrets_derive(e.seed.b, input, &secrets);
@@ -67,7 +68,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         require(fc_crypto_init() == FC_OK);
         example_init(&e);
     }
-    if (fc_reading_key_entry_parse(input, &key, NULL) == FC_OK) {
+    if (fc_reading_key_entry_parse(input, &key, nullptr) == FC_OK) {
         struct fc_jwa_key kek;
         require(fc_jwe_agree(&e.provider, &key, &kek) == FC_OK);
     }

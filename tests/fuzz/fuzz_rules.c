@@ -18,7 +18,7 @@ static enum fc_err fetch_input(void *ctx, const struct fc_hash *hash, struct fc_
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct fc_span input = fc_span(data, size);
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     struct fc_rule rule;
     struct fc_manifest manifest;
     if (fc_rule_read(input, &rule) && rule.kind != FC_RULE_UNKNOWN && size <= FC_TEXT_BYTES_MAX &&

@@ -12,10 +12,10 @@ static void use(struct fc_ruleset *rules)
     const struct fc_judge_input input = {
         .content = fc_span_str("{\"@context\": \"https://terms.example/v1\", \"@id\": \"urn:a\","
                                "\"@type\": \"http://www.w3.org/ns/dcat#Dataset\", \"name\": 1}")};
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     struct fc_document_validator *judge;
     struct fc_conformance judgement;
-    fc_ruleset_change_text(NULL, rules, &text);
+    fc_ruleset_change_text(nullptr, rules, &text);
     fc_buf_finish(&text);
     if (fc_document_validator_create(rules, &judge) != FC_OK ||
         fc_document_validator_run(judge, &input, &judgement) != FC_OK ||
@@ -30,7 +30,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct fc_ruleset_files files;
     struct fc_error fault;
     struct fc_ruleset *rules;
-    struct fc_buf again = {0};
+    struct fc_buf again = {};
     const bool decoded = fc_ruleset_decode(input, &files) == FC_OK;
     if (decoded &&
         (fc_ruleset_encode(&files, &again) != FC_OK || !fc_span_eq(fc_buf_span(&again), input)))

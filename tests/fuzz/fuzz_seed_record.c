@@ -9,7 +9,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 static void check_record(const char *text)
 {
     struct fc_seed_record record, again;
-    struct fc_buf written = {0};
+    struct fc_buf written = {};
     if (fc_seed_record_parse(text, &record) != FC_OK)
         return;
     fc_seed_record_write(&record, &written);
@@ -42,7 +42,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         abort();
     check_record((const char *)answer.texts.data);
     check_address((const char *)answer.texts.data);
-    fc_seed_listing_read(&answer, NULL, &listing);
+    fc_seed_listing_read(&answer, nullptr, &listing);
     if (listing.peers.node_count > FC_BOOTFILE_NODES_MAX || !listing.summary[0])
         abort();
     fc_bootfile_finish(&listing.peers);

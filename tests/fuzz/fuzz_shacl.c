@@ -12,15 +12,15 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 static struct fc_rdf *read_graph(struct fc_span text)
 {
     struct fc_rdf *rdf;
-    struct fc_error fault = {0};
-    struct fc_rdf_diagnostics diagnostics = {0};
+    struct fc_error fault = {};
+    struct fc_rdf_diagnostics diagnostics = {};
     if (fc_rdf_create(&rdf) != FC_OK)
         abort();
     enum fc_err err = fc_rdf_read(rdf, FC_RDF_TURTLE, text, "https://e/", &diagnostics, &fault);
     fc_rdf_diagnostics_finish(&diagnostics);
     if (err != FC_OK) {
         fc_rdf_destroy(rdf);
-        return NULL;
+        return nullptr;
     }
     fc_rdf_sort(rdf);
     return rdf;
@@ -58,9 +58,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct fc_rdf *graph = read_graph(fc_span(data, size));
     struct fc_rdf *copy = read_graph(fc_span(data, size));
-    struct fc_shacl_shapes *shapes = NULL;
+    struct fc_shacl_shapes *shapes = nullptr;
     if (graph && copy) {
-        if (fc_shacl_compile(graph, size % 2 ? graph : NULL, &shapes) != FC_OK)
+        if (fc_shacl_compile(graph, size % 2 ? graph : nullptr, &shapes) != FC_OK)
             abort();
         validate_twice(shapes, graph);
         validate_twice(shapes, copy);

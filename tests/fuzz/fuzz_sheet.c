@@ -22,14 +22,14 @@ static void read_sheet(struct fc_span bytes)
 {
     struct fc_sheet_sink sink = {.offer = export_offer};
     struct fc_sheet_export *export;
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     if (fc_sheet_export_create(FC_SHEET_CSV, &export) != FC_OK)
         abort();
     sink.ctx = export;
     (void)fc_sheet_is(bytes);
     if (fc_sheet_read(bytes, &(struct fc_sheet_options){.participant = &participant}, &sink) ==
             FC_OK &&
-        fc_sheet_export_write(export, NULL, &out) != FC_OK)
+        fc_sheet_export_write(export, nullptr, &out) != FC_OK)
         abort();
     fc_buf_finish(&out);
     fc_sheet_export_destroy(export);
@@ -37,7 +37,7 @@ static void read_sheet(struct fc_span bytes)
 
 static void read_package(const struct fc_package_part *parts, size_t count)
 {
-    struct fc_buf zip = {0};
+    struct fc_buf zip = {};
     if (fc_package_write(parts, count, &zip) == FC_OK)
         read_sheet(fc_buf_span(&zip));
     fc_buf_finish(&zip);

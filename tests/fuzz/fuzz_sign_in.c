@@ -34,7 +34,7 @@ static void read_jwt(struct fc_span input)
 {
     static const char key_set[] = "{\"keys\":[{\"kty\":\"OKP\",\"crv\":\"Ed25519\",\"x\":"
                                   "\"11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo\"}]}";
-    struct fc_jwks keys = {0};
+    struct fc_jwks keys = {};
     struct fc_jws jws;
     if (fc_jws_parse(input, &jws) == FC_OK) {
         read_claims(jws.claims);
@@ -51,7 +51,7 @@ static void read_contact(struct fc_span input)
 {
     enum { PROXY_HEADER_BYTES = 8000 };
     struct fc_contact contact, again;
-    struct fc_buf header = {0}, forwarded = {0};
+    struct fc_buf header = {}, forwarded = {};
     fc_base64url_encode(input, &header);
     fc_buf_append(&header, "", 1);
     if (fc_contact_decode((const char *)header.data, &contact) &&
@@ -67,11 +67,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     const struct fc_span input = fc_span(data, size);
-    struct fc_jwks keys = {0};
-    struct fc_arena arena = {0};
+    struct fc_jwks keys = {};
+    struct fc_arena arena = {};
     struct fc_error fault;
     struct fc_hash cookie;
-    const struct fc_json_view *claims = NULL;
+    const struct fc_json_view *claims = nullptr;
     char *text = (char *)fc_span_dup(input);
     if (!text || fc_crypto_init() != FC_OK)
         abort();
@@ -79,7 +79,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     read_contact(input);
     if (fc_jwks_read(input, &keys) == FC_OK && keys.count == 0)
         abort();
-    if (fc_json_view_read(&arena, input, NULL, &claims, &fault) == FC_OK)
+    if (fc_json_view_read(&arena, input, nullptr, &claims, &fault) == FC_OK)
         read_claims(claims);
     if (fc_cookie_parse(text, "session", &cookie) && !strstr(text, "session="))
         abort();

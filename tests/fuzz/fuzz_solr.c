@@ -38,7 +38,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     static struct fc_solr solr;
     char *text = (char *)fc_span_dup(fc_span(data, size));
     int64_t time_ms;
-    require(text != NULL);
+    require(text != nullptr);
     if (fc_solr_parse(&solr, text)) {
         require(!solr.error[0] && solr.term_count <= FC_SOLR_TERMS_MAX);
         require(count_terms(&solr, solr.root) == solr.term_count);

@@ -23,7 +23,7 @@ static uint64_t mix_values(const struct fc_statements *statements, uint64_t sum,
                            const struct fc_stmt_value *value)
 {
     for (; value; value = value->next) {
-        require((value->text != NULL) ==
+        require((value->text != nullptr) ==
                 (value->kind != FC_STMT_NODE && value->kind != FC_STMT_LIST));
         if (value->kind == FC_STMT_NODE) {
             check_node(statements, value->node);
@@ -59,7 +59,7 @@ static uint64_t checksum(const struct fc_statements *statements)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     struct fc_statements first;
     struct fc_statements second;
     struct fc_error fault;
@@ -67,7 +67,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     enum fc_err err = fc_statements_read(fc_span(data, size), &options, &arena, &first, &fault);
     require(err == FC_OK || ((err == FC_E_JSON || err == FC_E_BOUND) && fault.text[0] != '\0'));
     options.strict = false;
-    if (fc_statements_read(fc_span(data, size), &options, &arena, &second, NULL) == FC_OK) {
+    if (fc_statements_read(fc_span(data, size), &options, &arena, &second, nullptr) == FC_OK) {
         const uint64_t sum = checksum(&second);
         require(err != FC_OK || checksum(&first) == sum);
     } else {

@@ -52,7 +52,7 @@ static int split(char *line, char **words)
         if (*line)
             *line++ = 0;
     }
-    words[count] = NULL;
+    words[count] = nullptr;
     return count;
 }
 
@@ -93,8 +93,8 @@ static pid_t begin(const struct command_shell *shell, const char *line, const in
                    unsigned patience_s)
 {
     char *copy = strdup(line);
-    require(copy != NULL);
-    fflush(NULL);
+    require(copy != nullptr);
+    fflush(nullptr);
     pid_t pid = fork();
     require(pid >= 0);
     if (pid == 0) {
@@ -108,7 +108,7 @@ static pid_t begin(const struct command_shell *shell, const char *line, const in
 
 pid_t command_start(struct command_shell *shell, const char *line, const char *log)
 {
-    const int fds[3] = {scratch(NULL), scratch(NULL),
+    const int fds[3] = {scratch(nullptr), scratch(nullptr),
                         open(log, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600)};
     pid_t pid = begin(shell, line, fds, 0);
     for (int i = 0; i < 3; i++)
@@ -118,7 +118,7 @@ pid_t command_start(struct command_shell *shell, const char *line, const char *l
 
 int command_run(struct command_shell *shell, const char *input, const char *line)
 {
-    const int fds[3] = {scratch(input), scratch(NULL), scratch(NULL)};
+    const int fds[3] = {scratch(input), scratch(nullptr), scratch(nullptr)};
     int status;
     require(waitpid(begin(shell, line, fds, PATIENCE_S), &status, 0) > 0);
     free(shell->out);
@@ -138,7 +138,7 @@ static void converse(int terminal, pid_t pid, const char *const *typed, struct f
         over = waitpid(pid, status, WNOHANG) == pid; /* what it showed last is read after that */
         while (poll(&at, 1, over ? 0 : 20) > 0 && (at.revents & POLLIN)) {
             uint8_t *room = fc_buf_extend(shown, 256);
-            require(room != NULL);
+            require(room != nullptr);
             ssize_t got = read(terminal, room, 256);
             require(got >= 0);
             shown->len -= 256 - (size_t)got;
@@ -156,11 +156,11 @@ int command_typed(struct command_shell *shell, const char *line, const char *con
     int terminal = posix_openpt(O_RDWR | O_NOCTTY | O_CLOEXEC), status = 0;
     require(terminal >= 0 && grantpt(terminal) == 0 && unlockpt(terminal) == 0);
     int own = open(ptsname(terminal), O_RDWR | O_NOCTTY | O_CLOEXEC);
-    struct fc_buf shown = {0};
+    struct fc_buf shown = {};
     struct termios mode;
     char *copy = strdup(line);
-    require(own >= 0 && copy != NULL);
-    fflush(NULL);
+    require(own >= 0 && copy != nullptr);
+    fflush(nullptr);
     pid_t pid = fork();
     require(pid >= 0);
     if (pid == 0) {
@@ -183,13 +183,13 @@ int command_typed(struct command_shell *shell, const char *line, const char *con
 
 static int says(const char *text, const char *words)
 {
-    return words ? strstr(text, words) != NULL : text[0] == 0;
+    return words ? strstr(text, words) != nullptr : text[0] == 0;
 }
 
 int command_cases(struct command_shell *shell, const struct command_case *cases, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
-        int status = command_run(shell, NULL, cases[i].line);
+        int status = command_run(shell, nullptr, cases[i].line);
         if (status != cases[i].status || !says(shell->out, cases[i].out) ||
             !says(shell->err, cases[i].err)) {
             fprintf(stderr, "fedcat %s: status %d\n--- out\n%s--- err\n%s---\n", cases[i].line,

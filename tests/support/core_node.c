@@ -66,7 +66,7 @@ void core_node_link_up(struct core_node *node, fc_link link, const struct fc_key
 
 void core_node_hear(struct core_node *node, fc_link link, const struct fc_wire *message)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     enum fc_err err = fc_wire_encode(message, &bytes);
     assert(err == FC_OK);
     must_step(node, (struct fc_event){
@@ -79,7 +79,7 @@ const struct fc_effect *core_node_effect(const struct core_node *node, enum fc_e
     for (size_t i = 0; i < node->effects.count; i++)
         if (node->effects.list[i].kind == kind)
             return &node->effects.list[i];
-    return NULL;
+    return nullptr;
 }
 
 bool core_node_sent(const struct core_node *node, enum fc_wire_kind kind, struct fc_wire *out)

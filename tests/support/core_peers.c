@@ -56,7 +56,7 @@ struct fc_session *core_peers_session(struct core_peers *all, uint32_t at)
     for (uint32_t i = 0; i < core->session_count; i++)
         if (core->sessions[i]->link == at + 1)
             return core->sessions[i];
-    return NULL;
+    return nullptr;
 }
 
 void core_peers_hear(struct core_peers *all, uint32_t at, const struct fc_wire *message)
@@ -81,22 +81,22 @@ struct fc_wire core_peers_delta(struct core_peers *all, uint32_t at, struct core
     struct fc_replica *replica = core_peers_store(all, at)->replica;
     const struct fc_hash *participant = &all->peers[at].id;
     struct fc_wire message = {.kind = FC_WIRE_DELTA, .delta = {.mark = {1, 0, 0}, .tag = 1}};
-    struct fc_buf record = {0}, ops_bytes = {0};
+    struct fc_buf record = {}, ops_bytes = {};
     struct fc_ops ops;
     struct fc_op op;
     bool has_ops;
-    *hold = (struct core_peers_hold){0};
+    *hold = (struct core_peers_hold){};
     must(fc_replica_head(replica, participant, &record, &ops_bytes, &has_ops));
     assert(has_ops);
     must(fc_delta_write(fc_buf_span(&record), fc_buf_span(&ops_bytes), &hold->delta));
     must(fc_ops_init(&ops, fc_buf_span(&ops_bytes)));
     while (fc_ops_next(&ops, &op)) {
-        struct fc_buf frame = {0};
+        struct fc_buf frame = {};
         struct fc_content content;
         if (op.kind != FC_OP_PUT)
             continue;
         must(fc_replica_content_frame(replica, participant, &op.key_hash, &frame, &content));
-        fc_wire_put_content(&hold->contents, NULL, &content);
+        fc_wire_put_content(&hold->contents, nullptr, &content);
         message.delta.contents.count++;
         fc_buf_finish(&frame);
     }
@@ -212,7 +212,7 @@ struct fc_core *core_peers_begin(struct core_peers *all)
 
 void core_peers_end(struct core_peers *all)
 {
-    all->node.core->effects = NULL;
+    all->node.core->effects = nullptr;
     must(fc_replica_commit(all->node.store.replica));
 }
 

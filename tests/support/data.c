@@ -25,7 +25,7 @@ void skip_because(const char *reason)
 static const char *find_source(const char *name, char line[LINE_BYTES])
 {
     FILE *file = fopen(FEDCAT_SOURCE_DIR "/tests/support/data_sources.txt", "r");
-    const char *source = NULL;
+    const char *source = nullptr;
     assert_non_null(file);
     while (!source && fgets(line, LINE_BYTES, file)) {
         size_t len = strcspn(line, " ");

@@ -17,7 +17,7 @@ static inline struct fc_test_federation fc_test_successor(const struct fc_test_f
                                                           const struct fc_hash *carried)
 {
     struct fc_test_federation next = *before;
-    next.charter_record = next.carry_record = (struct fc_buf){0};
+    next.charter_record = next.carry_record = (struct fc_buf){};
     fc_test_rotate(&next, label, 3, carried, carried ? 1 : 0);
     return next;
 }
@@ -41,7 +41,7 @@ static inline void fc_test_pin(struct fc_test_node *node, const struct fc_hash *
 static inline void fc_test_privacy_rule(const struct fc_test_federation *fed, bool on,
                                         uint64_t serial, struct fc_buf *out)
 {
-    struct fc_buf manifest = {0}, body = {0};
+    struct fc_buf manifest = {}, body = {};
     char tag[64];
     (void)snprintf(tag, sizeof tag, "[rule %" PRIu64 ": section private]", serial);
     assert_ok(fc_manifest_write(fc_privacy_data(on), &manifest));

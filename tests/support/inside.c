@@ -17,13 +17,13 @@ struct fc_session *fc_test_session(const struct fc_world *world, uint32_t at, ui
     for (uint32_t i = 0; i < core->session_count; i++)
         if (fc_key_eq(&core->sessions[i]->key, &key))
             return core->sessions[i];
-    return NULL;
+    return nullptr;
 }
 
 /* `wire` may point into the message. */
 void fc_test_replace(struct fc_buf *message, const struct fc_wire *wire)
 {
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     must(fc_wire_encode(wire, &out));
     fc_buf_finish(message);
     *message = out;
@@ -45,7 +45,7 @@ void fc_test_lose_row(struct fc_world *world, uint32_t node, enum fc_table table
     uint8_t copy[FC_KV_KEY_BYTES_MAX];
     must(fc_kv_begin(kv, true, &txn));
     must(fc_kv_cursor_open(txn, table, &cursor));
-    must(fc_kv_seek(cursor, (struct fc_span){0}, &key, &value));
+    must(fc_kv_seek(cursor, (struct fc_span){}, &key, &value));
     memcpy(copy, key.data, key.len);
     size_t len = key.len;
     fc_kv_cursor_close(cursor);
@@ -62,7 +62,7 @@ static void count_damage(void *ctx, const struct fc_damage *damage)
 
 static enum fc_err repair(void *ctx, struct fc_replica *replica)
 {
-    return fc_replica_verify(replica, true, count_damage, NULL, ctx);
+    return fc_replica_verify(replica, true, count_damage, nullptr, ctx);
 }
 
 uint32_t fc_test_repair(struct fc_world *world, uint32_t node)

@@ -110,14 +110,14 @@ static void check_updates(const struct fc_ledger *before, const struct fc_ledger
 
 static void write_answers(const struct fc_ledger *ledger, struct fc_buf *out)
 {
-    fc_test_ledger_dump(ledger, &(struct fc_test_question){0}, out);
+    fc_test_ledger_dump(ledger, &(struct fc_test_question){}, out);
     for (size_t i = 0; i < fc_ledger_record_count(ledger); i++)
         fc_buf_append(out, &fc_ledger_record_at(ledger, i)->record.hash, sizeof(struct fc_hash));
 }
 
 static void release(struct fc_test_snapshot *snapshot)
 {
-    struct fc_buf answers = {0};
+    struct fc_buf answers = {};
     if (!snapshot->ledger)
         return;
     write_answers(snapshot->ledger, &answers);
@@ -125,7 +125,7 @@ static void release(struct fc_test_snapshot *snapshot)
     fc_buf_finish(&answers);
     fc_buf_finish(&snapshot->answers);
     fc_ledger_destroy(snapshot->ledger);
-    snapshot->ledger = NULL;
+    snapshot->ledger = nullptr;
 }
 
 void fc_test_follow(struct fc_test_follower *follower, const struct fc_ledger *ledger)
@@ -142,7 +142,7 @@ void fc_test_follow(struct fc_test_follower *follower, const struct fc_ledger *l
         follower->slow = follower->latest;
     else
         release(&follower->latest);
-    follower->latest = (struct fc_test_snapshot){0};
+    follower->latest = (struct fc_test_snapshot){};
     assert_int_equal(fc_ledger_share(ledger, &follower->latest.ledger), FC_OK);
     write_answers(ledger, &follower->latest.answers);
 }

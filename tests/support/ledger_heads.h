@@ -14,7 +14,7 @@ static inline struct fc_head head_at(const struct fc_test_party *party, uint16_t
                            .participant = party->id,
                            .version = fc_version_make(incarnation, seq),
                            .time_ms = FC_TEST_NOW_MS + salt,
-                           .ops = fc_ops_hash(fc_span(NULL, 0))};
+                           .ops = fc_ops_hash(fc_span(nullptr, 0))};
     if (seq != party->certificate.floor + 1)
         head.previous = fc_key_hash(fc_span_str("the one before"));
     return head;

@@ -40,8 +40,8 @@ static bool is_pin(const struct fc_test_item *item)
  * checks who has signed it. */
 static struct fc_ledger *create_ledger(const struct fc_test_universe *universe)
 {
-    const struct fc_verifier verifier = {NULL, fc_test_accept_signatures};
-    struct fc_ledger *ledger = NULL;
+    const struct fc_verifier verifier = {nullptr, fc_test_accept_signatures};
+    struct fc_ledger *ledger = nullptr;
     must(fc_ledger_create(&universe->founded.id, verifier, &ledger) == FC_OK, "memory");
     must(fc_test_ledger_add(ledger, &universe->founded.charter_record) == FC_OK, "charter 1");
     return ledger;
@@ -82,7 +82,7 @@ static struct fc_ledger *fill(const struct fc_test_universe *universe, const str
 
 static struct order with_last(const struct order *order, size_t last)
 {
-    struct order moved = {0};
+    struct order moved = {};
     for (size_t i = 0; i < order->count; i++)
         if (i != last)
             moved.items[moved.count++] = order->items[i];
@@ -92,7 +92,7 @@ static struct order with_last(const struct order *order, size_t last)
 
 static struct order with_pins_last(const struct order *order)
 {
-    struct order moved = {0};
+    struct order moved = {};
     for (size_t i = 0; i < order->count; i++)
         if (!is_pin(order->items[i]))
             moved.items[moved.count++] = order->items[i];
@@ -145,7 +145,7 @@ static void dump_head(const struct fc_ledger *ledger, const struct fc_buf *bytes
 static void dump(const struct fc_test_universe *universe, const struct fc_ledger *ledger,
                  struct fc_buf *out)
 {
-    struct fc_test_question question = {0};
+    struct fc_test_question question = {};
     for (size_t i = 0; i < universe->count && question.takedown_count < 4; i++) {
         struct fc_takedown takedown;
         if (is_pin(&universe->items[i]))
@@ -270,7 +270,7 @@ static const struct party *party_named(const struct roll *roll, const char *line
         if (strstr(line, digits))
             return roll->certified[i];
     }
-    return NULL;
+    return nullptr;
 }
 
 static void explain(const struct roll *roll, const char *line, struct verdict *verdict)
@@ -366,7 +366,7 @@ static void compare_order(struct check *check, const struct fc_ledger *reference
                           const struct order *order, struct verdict *all)
 {
     struct fc_ledger *ledger = fill(check->universe, order);
-    struct verdict verdict = {0};
+    struct verdict verdict = {};
     dump(check->universe, ledger, &check->actual);
     const char *expected = (const char *)check->expected.data;
     const char *actual = (const char *)check->actual.data;
@@ -398,7 +398,7 @@ static struct verdict compare_orders(struct check *check, const struct order *or
 {
     const struct order pins_last = with_pins_last(order);
     struct fc_ledger *reference = fill(check->universe, &pins_last);
-    struct verdict verdict = {0};
+    struct verdict verdict = {};
     dump(check->universe, reference, &check->expected);
     for (size_t last = 0; last < order->count; last++) {
         const struct order moved = with_last(order, last);
@@ -413,8 +413,8 @@ static struct verdict compare_orders(struct check *check, const struct order *or
 static void sign_again(const struct fc_test_federation *governors, const struct fc_ledger *ledger,
                        const struct fc_held *decision, struct fc_buf *out)
 {
-    struct fc_buf draft = {0};
-    struct fc_buf body = {0};
+    struct fc_buf draft = {};
+    struct fc_buf body = {};
     must(fc_ledger_reissue(ledger, &decision->record, &draft) == FC_OK, "reissue");
     fc_buf_put(&body, fc_test_parse(&draft).body);
     fc_test_sign(decision->record.type, &body, governors->governors, governors->charter.admit, out);
@@ -429,11 +429,11 @@ static bool is_repaired(struct check *check, const struct order *order, size_t *
     const struct fc_test_federation *governors = check->universe->governors;
     const struct order pins_last = with_pins_last(order);
     struct fc_ledger *ledger = fill(check->universe, &pins_last);
-    struct fc_test_item reissues[REISSUES_MAX] = {0};
+    struct fc_test_item reissues[REISSUES_MAX] = {};
     struct order longer = *order;
     const bool can_sign =
         governors && has_no_removed_member(ledger) &&
-        fc_hash_eq(&fc_ledger_charter(ledger, NULL)->record.hash, &governors->charter_hash);
+        fc_hash_eq(&fc_ledger_charter(ledger, nullptr)->record.hash, &governors->charter_hash);
     for (size_t i = 0; can_sign && i < REISSUES_MAX; i++) {
         struct fc_decisions lapsed;
         must(fc_ledger_lapsed(ledger, &lapsed) == FC_OK, "memory");
@@ -464,10 +464,10 @@ static bool is_repaired(struct check *check, const struct order *order, size_t *
 struct fc_test_subsets fc_test_check_subsets(const struct fc_test_universe *universe,
                                              unsigned stride)
 {
-    struct fc_test_subsets result = {0};
+    struct fc_test_subsets result = {};
     struct check check = {.universe = universe};
     for (unsigned subset = 0; subset < 1U << universe->count; subset += stride) {
-        struct order order = {0};
+        struct order order = {};
         for (size_t i = 0; i < universe->count; i++)
             if (subset & 1U << i)
                 order.items[order.count++] = &universe->items[i];

@@ -20,7 +20,7 @@ static inline void fc_light_reset_counts(struct fc_light *light)
 {
     for (uint32_t i = 0; i < light->config.nodes; i++) {
         struct fc_light_node *node = &light->nodes[i];
-        node->counts = (struct fc_light_counts){0};
+        node->counts = (struct fc_light_counts){};
         node->sent = node->sent_bytes = node->received = node->received_bytes = 0;
         node->deltas = node->duplicates = 0;
     }

@@ -23,7 +23,7 @@ void lose_first_row(const struct command_shell *shell, enum fc_table table)
     must(fc_kv_lmdb_open(&config, &kv));
     must(fc_kv_begin(kv, true, &txn));
     must(fc_kv_cursor_open(txn, table, &cursor));
-    must(fc_kv_seek(cursor, (struct fc_span){0}, &key, &value));
+    must(fc_kv_seek(cursor, (struct fc_span){}, &key, &value));
     uint8_t *copy = fc_span_dup(key);
     fc_kv_cursor_close(cursor);
     must(fc_kv_del(txn, table, fc_span(copy, key.len)));

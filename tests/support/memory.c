@@ -11,7 +11,7 @@ double own_memory(const char *name)
     FILE *status = fopen("/proc/self/status", "re");
     while (status && kib < 0 && fgets(line, sizeof line, status))
         if (strncmp(line, name, strlen(name)) == 0)
-            kib = strtod(line + strlen(name), NULL);
+            kib = strtod(line + strlen(name), nullptr);
     if (status)
         (void)fclose(status);
     return kib < 0 ? -1 : kib * 1024;

@@ -36,15 +36,15 @@ static int fails(void)
 
 void *wrap_malloc(size_t size)
 {
-    return fails() ? NULL : real_malloc(size);
+    return fails() ? nullptr : real_malloc(size);
 }
 
 void *wrap_calloc(size_t count, size_t size)
 {
-    return fails() ? NULL : real_calloc(count, size);
+    return fails() ? nullptr : real_calloc(count, size);
 }
 
 void *wrap_realloc(void *old, size_t size)
 {
-    return fails() ? NULL : real_realloc(old, size);
+    return fails() ? nullptr : real_realloc(old, size);
 }

@@ -16,7 +16,7 @@ enum { FC_CANON_WORK = 200 * 1000 }; /* enough for W3C's tests, and a few hundre
 static inline enum fc_err fc_canon(const struct fc_rdf *rdf, enum fc_canon_hash hash,
                                    uint64_t work_max, struct fc_buf *out, uint32_t **labels)
 {
-    struct fc_error fault = {0};
+    struct fc_error fault = {};
     return fc_canon_write_nquads(rdf, hash, work_max, out, labels, &fault);
 }
 

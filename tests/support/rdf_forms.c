@@ -38,7 +38,7 @@ static enum fc_err write_nquads(FILE *out, struct fc_rdf *rdf)
 /* Of the default graph; of what it cannot say nothing is written. */
 static enum fc_err write_xml(FILE *out, struct fc_rdf *rdf)
 {
-    struct fc_rdf_diagnostics odds = {0};
+    struct fc_rdf_diagnostics odds = {};
     size_t named;
     enum fc_err err = fc_rdf_write_xml(out, rdf, &odds);
     (void)fc_rdf_named(rdf, &named);
@@ -63,8 +63,8 @@ static bool comes_back(size_t form, struct fc_rdf *rdf, struct fc_span canonical
 {
     struct fc_rdf *back;
     struct fc_error fault;
-    struct fc_buf again = {0};
-    char *text = NULL;
+    struct fc_buf again = {};
+    char *text = nullptr;
     size_t len = 0;
     FILE *out = open_memstream(&text, &len);
     assert(out);
@@ -72,10 +72,10 @@ static bool comes_back(size_t form, struct fc_rdf *rdf, struct fc_span canonical
     bool same = err == FC_E_MISSING;
     (void)fclose(out);
     if (err == FC_OK && fc_rdf_create(&back) == FC_OK) {
-        err = fc_rdf_read(back, forms[form].syntax, fc_span(text, len), NULL, NULL, &fault);
+        err = fc_rdf_read(back, forms[form].syntax, fc_span(text, len), nullptr, nullptr, &fault);
         fc_rdf_sort(back);
         same = err == FC_OK &&
-               fc_canon(back, FC_CANON_SHA256, 2 * FC_CANON_WORK, &again, NULL) == FC_OK &&
+               fc_canon(back, FC_CANON_SHA256, 2 * FC_CANON_WORK, &again, nullptr) == FC_OK &&
                fc_span_eq(canonical, fc_buf_span(&again));
         if (!same)
             (void)fprintf(stderr, "%s\n%u: %s\nis %.*s\nwanted %.*s\n", text, fault.line,
@@ -90,10 +90,10 @@ static bool comes_back(size_t form, struct fc_rdf *rdf, struct fc_span canonical
 
 const char *fc_test_rdf_forms(struct fc_rdf *rdf)
 {
-    struct fc_buf canonical = {0};
-    const char *wrong = NULL;
-    enum fc_err err = fc_rdf_strict(rdf, NULL);
-    err = err == FC_OK ? fc_canon(rdf, FC_CANON_SHA256, FC_CANON_WORK, &canonical, NULL) : err;
+    struct fc_buf canonical = {};
+    const char *wrong = nullptr;
+    enum fc_err err = fc_rdf_strict(rdf, nullptr);
+    err = err == FC_OK ? fc_canon(rdf, FC_CANON_SHA256, FC_CANON_WORK, &canonical, nullptr) : err;
     for (size_t i = 0; err == FC_OK && i < sizeof forms / sizeof forms[0] && !wrong; i++)
         if (!comes_back(i, rdf, fc_buf_span(&canonical)))
             wrong = forms[i].name;

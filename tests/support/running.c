@@ -37,8 +37,8 @@ static void wait_for_port(struct running *node, const char *log)
 {
     char port[8] = "";
     for (int waited = 0; !port[0]; waited += STEP_MS) {
-        struct fc_buf text = {0};
-        require(waited < START_MS && waitpid(node->pid, NULL, WNOHANG) == 0);
+        struct fc_buf text = {};
+        require(waited < START_MS && waitpid(node->pid, nullptr, WNOHANG) == 0);
         usleep(STEP_MS * 1000);
         if (fc_file_read(log, ANSWER_BYTES_MAX, &text) == FC_OK) {
             fc_buf_append(&text, "", 1);
@@ -47,7 +47,7 @@ static void wait_for_port(struct running *node, const char *log)
         }
         fc_buf_finish(&text);
     }
-    node->port = (unsigned)strtoul(port, NULL, 10);
+    node->port = (unsigned)strtoul(port, nullptr, 10);
 }
 
 void running_init(struct running *node)
@@ -58,11 +58,11 @@ void running_init(struct running *node)
     command_shell_init(&node->shell);
     command_shell_found(&node->shell);
     command_file(&node->shell, "offer.json", "{\"id\":\"https://x.example/1\",\"type\":\"x\"}");
-    require(command_run(&node->shell, NULL, "publish offer.json") == 0);
-    require(command_run(&node->shell, NULL, "participants --json") == 0);
+    require(command_run(&node->shell, nullptr, "publish offer.json") == 0);
+    require(command_run(&node->shell, nullptr, "participants --json") == 0);
     require(cut_out(node->shell.out, "\"participant\":\"", "\"", node->participant, 65));
     fc_hex(fc_key_hash(fc_span_str("https://x.example/1")).b, 32, node->key_hash);
-    require(command_run(&node->shell, NULL, "token new test --any") == 0);
+    require(command_run(&node->shell, nullptr, "token new test --any") == 0);
     require(cut_out(node->shell.out, "", "\n", node->token, sizeof node->token));
     running_start(node, "run");
 }
@@ -102,7 +102,7 @@ static void put_filled(const struct running *node, const char *text, FILE *out)
 
 static char *receive_all(int fd)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     ssize_t got;
     do {
         uint8_t *room = fc_buf_extend(&bytes, 65536);
@@ -119,7 +119,7 @@ static char *receive_all(int fd)
 static int ask(struct running *node, const char *request, const char *headers,
                const struct fc_span *body)
 {
-    char *text = NULL;
+    char *text = nullptr;
     size_t size = 0;
     FILE *out = open_memstream(&text, &size);
     struct sockaddr_in at = {.sin_family = AF_INET,
@@ -147,17 +147,17 @@ static int ask(struct running *node, const char *request, const char *headers,
 int running_ask(struct running *node, const char *request, const char *headers, const char *body)
 {
     const struct fc_span bytes = fc_span_str(body ? body : "");
-    return ask(node, request, headers, body ? &bytes : NULL);
+    return ask(node, request, headers, body ? &bytes : nullptr);
 }
 
 int running_post(struct running *node, const char *path, const char *file)
 {
     char *place = tempdir_path(node->shell.dir, file), request[200];
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     require(fc_file_read(place, ANSWER_BYTES_MAX, &bytes) == FC_OK);
     const struct fc_span body = fc_buf_span(&bytes);
     require((size_t)snprintf(request, sizeof request, "POST %s", path) < sizeof request);
-    int status = ask(node, request, NULL, &body);
+    int status = ask(node, request, nullptr, &body);
     fc_buf_finish(&bytes);
     free(place);
     return status;

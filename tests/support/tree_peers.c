@@ -182,7 +182,7 @@ void tree_publish(uint8_t feed, fc_version version)
 {
     struct fc_arrival arrival = head(feed, version);
     hold(&arrival);
-    tree_ops->on_accepted(tree.spread, &arrival, FC_SPREAD_OWN, NULL, 0, tree.now_us);
+    tree_ops->on_accepted(tree.spread, &arrival, FC_SPREAD_OWN, nullptr, 0, tree.now_us);
 }
 
 void tree_pushed_by(size_t peer, uint8_t feed, fc_version version, uint32_t tag)
@@ -190,7 +190,7 @@ void tree_pushed_by(size_t peer, uint8_t feed, fc_version version, uint32_t tag)
     struct fc_arrival arrival = head(feed, version);
     struct fc_spread_item item = fc_spread_item_of(&arrival);
     struct fc_key key = tree_key(peer);
-    if (holds(NULL, &item)) {
+    if (holds(nullptr, &item)) {
         tree_ops->on_duplicate(tree.spread, &arrival, &key, tag, tree.now_us);
         return;
     }
@@ -203,7 +203,7 @@ void tree_announced_by(size_t peer, uint8_t feed, fc_version version, uint32_t h
     struct fc_arrival arrival = head(feed, version);
     struct fc_spread_news news = {fc_spread_item_of(&arrival), hops, FC_SPREAD_FAR_UNKNOWN};
     struct fc_key key = tree_key(peer);
-    struct fc_buf items = {0}, bytes = {0};
+    struct fc_buf items = {}, bytes = {};
     fc_spread_put_news(&items, &news);
     fc_spread_encode_news(&(struct fc_spread_list){1, fc_buf_span(&items)}, &bytes);
     tree_ops->on_announce(tree.spread, &key, fc_buf_span(&bytes), tree.now_us);
@@ -217,7 +217,7 @@ void tree_hear(size_t peer, enum fc_spread_kind kind, uint8_t feed, fc_version v
     struct fc_spread_item item = fc_spread_item_of(&arrival);
     struct fc_spread_message message = {.kind = kind};
     struct fc_key key = tree_key(peer);
-    struct fc_buf groups = {0}, items = {0}, bytes = {0};
+    struct fc_buf groups = {}, items = {}, bytes = {};
     fc_spread_put_group(&groups, tree_group(feed));
     fc_spread_put_item(&items, &item);
     if (kind != FC_SPREAD_WANT)
@@ -235,7 +235,7 @@ void tree_hear_far(size_t peer, uint8_t feed, uint16_t far)
 {
     struct fc_spread_message message = {.kind = FC_SPREAD_FAR};
     struct fc_key key = tree_key(peer);
-    struct fc_buf distances = {0}, bytes = {0};
+    struct fc_buf distances = {}, bytes = {};
     fc_spread_put_far(&distances, tree_group(feed), far);
     message.distances = fc_buf_span(&distances);
     fc_spread_encode(&message, &bytes);

@@ -48,7 +48,7 @@ static inline enum fc_err fc_world_add_missing(void *ctx, const struct fc_feed *
 /* Whether all nodes that are up hold the same heads and records and miss no contents. */
 static inline bool fc_world_is_converged(const struct fc_world *world)
 {
-    struct fc_digest first = {0}, digest;
+    struct fc_digest first = {}, digest;
     size_t records = 0;
     bool any = false;
     for (uint32_t i = 0; i < fc_world_count(world); i++) {

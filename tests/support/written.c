@@ -18,9 +18,9 @@ static struct fc_rdf *create(void)
 
 static struct fc_rdf *read_json_ld(struct fc_span document)
 {
-    static const struct fc_rdf_from from = {0};
+    static const struct fc_rdf_from from = {};
     struct fc_rdf *rdf = create();
-    struct fc_rdf_diagnostics odds = {0};
+    struct fc_rdf_diagnostics odds = {};
     struct fc_error fault;
     enum fc_err err = fc_rdf_read_from(rdf, FC_RDF_JSON_LD, document, &from, &odds, &fault);
     fc_rdf_diagnostics_finish(&odds);
@@ -29,7 +29,7 @@ static struct fc_rdf *read_json_ld(struct fc_span document)
         return rdf;
     }
     fc_rdf_destroy(rdf);
-    return NULL;
+    return nullptr;
 }
 
 static bool is_same_term(const struct fc_rdf *a, fc_rdf_id x, const struct fc_rdf *b, fc_rdf_id y)
@@ -53,7 +53,7 @@ static bool are_same(const struct fc_rdf *a, const struct fc_rdf *b)
 static bool is_dcat(struct fc_span document)
 {
     struct fc_document about;
-    bool is = fc_document_read(document, &about, NULL) == FC_OK && about.format &&
+    bool is = fc_document_read(document, &about, nullptr) == FC_OK && about.format &&
               strcmp(about.format, "dcat") == 0;
     fc_document_finish(&about);
     return is;
@@ -61,9 +61,9 @@ static bool is_dcat(struct fc_span document)
 
 bool fc_test_written(struct fc_span key, struct fc_span document, const char **fault)
 {
-    struct fc_rdf *written = create(), *other = NULL;
+    struct fc_rdf *written = create(), *other = nullptr;
     bool read;
-    *fault = NULL;
+    *fault = nullptr;
     if (fc_dcat_written_read(written, key, document, &read) != FC_OK)
         abort();
     if (!read && fc_rdf_term_count(written) > 0)

@@ -33,7 +33,7 @@ static void check(enum fc_err err, const char *what)
 static void sign_and_add(struct filling *filling, const struct fc_test_party *party,
                          enum fc_record_type type, struct fc_buf *body)
 {
-    struct fc_buf record = {0};
+    struct fc_buf record = {};
     fc_test_sign(type, body, &party->feed, 1, &record);
     check(fc_replica_add_record(filling->node.replica, fc_buf_span(&record)), "record");
     fc_buf_finish(&record);
@@ -42,7 +42,7 @@ static void sign_and_add(struct filling *filling, const struct fc_test_party *pa
 
 static void add_node(struct filling *filling, const struct fc_test_party *party, uint64_t time_ms)
 {
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     const struct fc_descriptor descriptor = {.federation = filling->fed.id,
                                              .participant = party->id,
                                              .node_key = party->node.pub,
@@ -65,7 +65,7 @@ static void add_feed(struct filling *filling, const struct fc_test_party *party,
                      uint64_t time_ms)
 {
     struct fc_test_batch *batch = &filling->batch;
-    struct fc_buf key = {0}, offer = {0};
+    struct fc_buf key = {}, offer = {};
     offer_key(number, &key);
     offer_write(number, 0, &offer);
     fc_buf_append(&key, "", 1);
@@ -105,11 +105,12 @@ static void open_store(struct filling *filling, const char *store, const char *g
     struct fc_keyfile key;
     struct fc_replica_config config = {.verifier = {.verify = fc_test_accept_signatures},
                                        .observer = &fc_search_index};
-    check(fc_keyfile_open(governor, fc_span(NULL, 0), &key), governor);
+    check(fc_keyfile_open(governor, fc_span(nullptr, 0), &key), governor);
     check(fc_entropy_fill(config.seed, sizeof config.seed), "entropy");
     check(fc_kv_lmdb_open(&(struct fc_kv_lmdb_config){.path = store}, &config.kv), store);
     check(fc_replica_open(&config, &filling->node.replica), store);
-    const struct fc_held *held = fc_ledger_charter(fc_replica_ledger(filling->node.replica), NULL);
+    const struct fc_held *held =
+        fc_ledger_charter(fc_replica_ledger(filling->node.replica), nullptr);
     check(held ? FC_OK : FC_E_MISSING, "charter");
     filling->fed.id = filling->fed.charter_hash = held->record.hash;
     filling->fed.charter = held->charter;
@@ -123,8 +124,8 @@ int main(int argc, char **argv)
         fprintf(stderr, "usage: add_members STORE GOVERNOR-KEY COUNT NOW-MS\n");
         return 2;
     }
-    const unsigned count = (unsigned)strtoul(argv[3], NULL, 10);
-    filling.now_ms = strtoull(argv[4], NULL, 10);
+    const unsigned count = (unsigned)strtoul(argv[3], nullptr, 10);
+    filling.now_ms = strtoull(argv[4], nullptr, 10);
     check(fc_crypto_init(), "libsodium");
     open_store(&filling, argv[1], argv[2]);
     struct fc_replica *replica = filling.node.replica;

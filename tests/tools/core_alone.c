@@ -17,5 +17,5 @@ static int is_foreign(struct dl_phdr_info *library, size_t size, void *ctx)
 
 int main(void)
 {
-    return dl_iterate_phdr(is_foreign, NULL) != 0;
+    return dl_iterate_phdr(is_foreign, nullptr) != 0;
 }

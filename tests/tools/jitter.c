@@ -7,7 +7,6 @@
 #include <errno.h>
 #include <poll.h>
 #include <pthread.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
@@ -38,14 +37,14 @@ static int64_t now_ms(void)
 static void pause_ms(uint32_t ms)
 {
     struct timespec time = {.tv_sec = ms / MS_PER_S, .tv_nsec = (long)(ms % MS_PER_S) * NS_PER_MS};
-    nanosleep(&time, NULL);
+    nanosleep(&time, nullptr);
 }
 
 /* A slow thread runs for about as long as it paused, so it keeps at least a third of its speed. */
 static void maybe_pause(void)
 {
-    static _Thread_local bool decided, slow;
-    static _Thread_local int64_t not_before;
+    static thread_local bool decided, slow;
+    static thread_local int64_t not_before;
     if (longest_ms == 0)
         return;
     int saved = errno;
@@ -75,7 +74,7 @@ __attribute__((constructor)) static void start(void)
     find_functions();
     if (!setting || strcmp(program_invocation_short_name, "fedcat") != 0)
         return;
-    longest_ms = (uint32_t)strtoul(setting, NULL, 0);
+    longest_ms = (uint32_t)strtoul(setting, nullptr, 0);
     if (longest_ms > 0 && random_below(LATE_ONE_IN) == 0)
         pause_ms(random_below(2 * longest_ms));
 }

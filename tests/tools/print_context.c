@@ -6,7 +6,7 @@
 
 int main(int argc, char **argv)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     bool printed = argc == 2 &&
                    fc_contexts_find_built_in(fc_span_str(argv[1]), false, &text) == FC_OK &&
                    fwrite(text.data, 1, text.len, stdout) == text.len;

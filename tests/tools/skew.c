@@ -15,7 +15,7 @@ static long skew_s(void)
     ssize_t len = fd >= 0 ? read(fd, text, sizeof text - 1) : 0;
     if (fd >= 0)
         close(fd);
-    return len > 0 ? strtol(text, NULL, 10) : 0;
+    return len > 0 ? strtol(text, nullptr, 10) : 0;
 }
 
 int clock_gettime(clockid_t clock, struct timespec *now)
@@ -28,7 +28,7 @@ int clock_gettime(clockid_t clock, struct timespec *now)
 
 time_t time(time_t *out)
 {
-    struct timespec now = {0};
+    struct timespec now = {};
     (void)clock_gettime(CLOCK_REALTIME, &now);
     if (out)
         *out = now.tv_sec;

@@ -20,7 +20,7 @@ static void remove_heads(struct fc_wire_list *list, bool are_rows, struct fc_buf
     struct fc_unpack at;
     uint32_t count = 0;
     for (fc_wire_items(&at, list); fc_wire_more_items(&at);) {
-        struct fc_wire_row row = {0};
+        struct fc_wire_row row = {};
         if (are_rows)
             fc_wire_get_row(&at, &row);
         else
@@ -40,7 +40,7 @@ void __wrap_fc_session_send(struct fc_core *core, struct fc_session *session,
                             const struct fc_wire *message)
 {
     struct fc_wire censored = *message;
-    struct fc_buf kept = {0};
+    struct fc_buf kept = {};
     if (message->kind == FC_WIRE_DELTA || message->kind == FC_WIRE_ANNOUNCE ||
         (message->kind == FC_WIRE_RECORD && is_head(message->record.record)))
         return;

@@ -31,7 +31,7 @@ static const struct fc_option options[] = {
      FC_TEXT(federation)},
     {"records", 'r', "FILE", "Check the keys against these records, from fedcat records",
      FC_TEXT(records)},
-    {"current", 0, NULL, "Check the keys against this node's records", FC_FLAG(current)},
+    {"current", 0, nullptr, "Check the keys against this node's records", FC_FLAG(current)},
     {"witness", 'w', "WHO",
      "Require a receipt from the member with this id. With --records or --current, you can give "
      "its name instead (may be repeated)",
@@ -62,9 +62,9 @@ static void check(struct argp_state *state)
  * it. */
 static enum fc_exit read_federation(struct fc_cli *cli, const char *given, struct fc_hash *out)
 {
-    struct fc_bootfile boot = {0};
-    struct fc_buf bytes = {0};
-    struct fc_error error = {0};
+    struct fc_bootfile boot = {};
+    struct fc_buf bytes = {};
+    struct fc_error error = {};
     if (fc_cli_hash(given, out) == FC_OK)
         return FC_EXIT_OK;
     enum fc_err err = fc_file_read(given, FC_BOOTFILE_BYTES_MAX, &bytes);
@@ -83,7 +83,7 @@ static enum fc_exit read_federation(struct fc_cli *cli, const char *given, struc
 static enum fc_exit find_federation(struct fc_cli *cli, const struct input *input,
                                     struct fc_hash *out)
 {
-    struct fc_bootfile boot = {0};
+    struct fc_bootfile boot = {};
     if (input->federation)
         return read_federation(cli, input->federation, out);
     const enum fc_err err = fc_bootfile_load(&cli->home, &boot);
@@ -146,7 +146,7 @@ static enum fc_err compare_head(struct fc_client *client, const struct fc_proof 
 static enum fc_exit load_node_governance(struct fc_cli *cli, struct fc_proof_report *report,
                                          struct fc_ledger **ledger)
 {
-    struct fc_client *client = NULL;
+    struct fc_client *client = nullptr;
     struct fc_message_participant member;
     if (fc_client_open(cli, &client) != FC_OK)
         return cli->status;
@@ -176,7 +176,7 @@ static enum fc_exit load_governance(struct fc_cli *cli, const struct input *inpu
     report->ledger = *ledger;
     report->records = input->records;
     /* The records are dated by their newest checkpoint, because copying changes the file's time. */
-    const struct fc_held *newest = input->records ? fc_records_newest_checkpoint(*ledger) : NULL;
+    const struct fc_held *newest = input->records ? fc_records_newest_checkpoint(*ledger) : nullptr;
     report->records_ms = newest ? newest->checkpoint.time_ms : 0;
     if (ledger_shows_imposed_keys(*ledger, &report->proof->participant))
         report->has_imposed_keys = true;
@@ -244,7 +244,7 @@ static enum fc_exit check_validity_and_witnesses(struct fc_cli *cli, const struc
                       "this node received a different head with the same version, so the key "
                       "signed two histories. Tell the governors, and keep the file");
     const char *inactive =
-        input->active ? fc_proof_report_why_inactive(report, input->active) : NULL;
+        input->active ? fc_proof_report_why_inactive(report, input->active) : nullptr;
     if (inactive)
         return refuse(cli, input, inactive);
     enum fc_exit status = FC_EXIT_OK;
@@ -258,7 +258,7 @@ static enum fc_exit check_and_print_proof(struct fc_cli *cli, const struct input
 {
     struct fc_proof proof;
     struct fc_proof_report report = {.proof = &proof, .federation = *federation};
-    struct fc_ledger *ledger = NULL;
+    struct fc_ledger *ledger = nullptr;
     enum fc_exit status = FC_EXIT_OK;
 
     enum fc_err err = fc_proof_check(bytes, federation, fc_verifier_plain(), &proof);
@@ -283,7 +283,7 @@ static enum fc_exit check_and_print_proof(struct fc_cli *cli, const struct input
         fc_cli_warn(cli, "%s was not written: the proof has no document", input->content);
         return FC_EXIT_OK;
     }
-    err = fc_output_write(cli, NULL, input->content, proof.content, 0644);
+    err = fc_output_write(cli, nullptr, input->content, proof.content, 0644);
     if (err == FC_OK)
         return FC_EXIT_OK;
     return fc_cli_fail(cli, err, "%s", input->content);
@@ -291,8 +291,8 @@ static enum fc_exit check_and_print_proof(struct fc_cli *cli, const struct input
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
-    struct input input = {0};
-    struct fc_buf bytes = {0};
+    struct input input = {};
+    struct fc_buf bytes = {};
     struct fc_hash federation;
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status == FC_EXIT_OK)

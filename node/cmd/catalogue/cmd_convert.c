@@ -60,7 +60,7 @@ static const struct fc_option options[] = {
      "Output format (default: turtle, or trig if there are named graphs)", FC_TEXT(to)},
     {"base", 0, "IRI", "Base for relative IRIs in the input", FC_TEXT(base)},
     FC_LIST_MAP_OPTION,
-    {"strict", 0, NULL, "Write nothing if any value would have to be repaired or omitted",
+    {"strict", 0, nullptr, "Write nothing if any value would have to be repaired or omitted",
      FC_FLAG(strict)},
     {"max-steps", 0, "N",
      "With --to canonical: allow N steps to distinguish similar blank nodes (default: under a "
@@ -108,7 +108,7 @@ struct conversion {
 
 static enum fc_err write_turtle(FILE *out, struct fc_rdf *rdf, bool has_graphs)
 {
-    struct fc_rdf_turtle *turtle = NULL;
+    struct fc_rdf_turtle *turtle = nullptr;
     enum fc_err err =
         has_graphs ? fc_rdf_trig_create(out, &turtle) : fc_rdf_turtle_create(out, &turtle);
     if (err == FC_OK)
@@ -122,12 +122,12 @@ static enum fc_err write_turtle(FILE *out, struct fc_rdf *rdf, bool has_graphs)
 static enum fc_err write_canonical(struct conversion *conversion, const struct fc_rdf *rdf,
                                    size_t statements)
 {
-    struct fc_buf out = {0};
-    struct fc_error error = {0};
+    struct fc_buf out = {};
+    struct fc_error error = {};
     uint64_t steps = conversion->input->max_steps;
     if (steps == 0)
         steps = CANON_STEPS_MAX + (uint64_t)CANON_STATEMENT_STEPS_MAX * statements;
-    enum fc_err err = fc_canon_write_nquads(rdf, FC_CANON_SHA256, steps, &out, NULL, &error);
+    enum fc_err err = fc_canon_write_nquads(rdf, FC_CANON_SHA256, steps, &out, nullptr, &error);
     conversion->wrote_statements = conversion->wrote_statements && err == FC_OK;
     /* Several limits cause FC_E_BOUND, and only the error's text says whether it was the one on
      * steps. */
@@ -212,8 +212,8 @@ static enum fc_err read_prefix(struct conversion *conversion)
 /* Converts the whole file in memory. Statements before an error are still written. */
 static enum fc_err convert_in_memory(struct conversion *conversion, enum fc_rdf_syntax syntax)
 {
-    struct fc_rdf *rdf = NULL;
-    struct fc_spill_text text = {0};
+    struct fc_rdf *rdf = nullptr;
+    struct fc_spill_text text = {};
     const struct fc_rdf_from from = {conversion->input->base, &conversion->contexts};
     enum fc_err err = fc_spill_text_add(&text, fc_buf_span(&conversion->prefix));
     if (err == FC_OK)
@@ -250,7 +250,7 @@ static enum fc_err convert_catalogue(struct conversion *conversion)
 {
     const struct input *input = conversion->input;
     struct fc_catalogue *catalogue = &conversion->catalogue;
-    struct fc_spill_text text = {0};
+    struct fc_spill_text text = {};
     *catalogue = (struct fc_catalogue){
         .contexts = conversion->contexts, .strict = input->strict, .allows_lost_keys = true};
     enum fc_err err = fc_spill_text_add(&text, fc_buf_span(&conversion->prefix));
@@ -263,7 +263,7 @@ static enum fc_err convert_catalogue(struct conversion *conversion)
 
     /* Take ownership of the catalogue's diagnostics (`odds`). */
     conversion->diagnostics = catalogue->odds;
-    catalogue->odds = (struct fc_rdf_diagnostics){0};
+    catalogue->odds = (struct fc_rdf_diagnostics){};
     if (err == FC_E_ARG)
         fc_rdf_say(&conversion->error, 0, 0, "%s", unknown_format_message);
     if (err == FC_OK && catalogue->rdf)
@@ -297,7 +297,7 @@ static enum fc_err add_offer(void *ctx, const char *key, struct fc_span document
     struct conversion *conversion = ctx;
     (void)key;
     return fc_catalogue_add(&conversion->catalogue, conversion->input->path, FC_RDF_JSON_LD,
-                            document, NULL, &conversion->error);
+                            document, nullptr, &conversion->error);
 }
 
 /* Reads the rest of the file into `prefix`, and converts it if a mapping is for it. */
@@ -435,9 +435,9 @@ static enum fc_exit report_result(struct conversion *conversion, enum fc_err err
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
-    struct input input = {0};
+    struct input input = {};
     struct conversion conversion = {.cli = cli, .input = &input, .out = stdout};
-    char *folder = NULL;
+    char *folder = nullptr;
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status != FC_EXIT_OK)
         return status;

@@ -36,7 +36,7 @@ static void print_description(const char *text)
 
 static enum fc_exit filters(struct fc_cli *cli, int argc, char **argv)
 {
-    const enum fc_exit status = fc_cli_parse(cli, argc, argv, NULL);
+    const enum fc_exit status = fc_cli_parse(cli, argc, argv, nullptr);
     if (status != FC_EXIT_OK)
         return status;
     puts("Write a filter as NAME:VALUE. Put a query with < or > in quotes:\n"

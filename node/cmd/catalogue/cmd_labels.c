@@ -21,7 +21,7 @@ struct input {
 static const struct fc_option options[] = {
     {"participant", 'p', "WHO", "Id, id prefix or name (default: this node's operator)",
      FC_TEXT(participant)},
-    {"problems", 0, NULL, "List only what does not count, or ends within 30 days",
+    {"problems", 0, nullptr, "List only what does not count, or ends within 30 days",
      FC_FLAG(problems)},
     {0}};
 
@@ -76,13 +76,13 @@ static void write_offer_json(const struct listing *listing, const char *key,
                              struct fc_attestations attestations)
 {
     struct fc_json *json = listing->json;
-    fc_json_object(json, NULL);
-    fc_json_text(json, "key", key[0] ? key : NULL);
+    fc_json_object(json, nullptr);
+    fc_json_text(json, "key", key[0] ? key : nullptr);
     fc_json_bool(json, "restricted", listing->restricted);
     fc_json_array(json, "attestations");
     for (uint32_t i = 0; i < attestations.count; i++) {
         char text[FC_LABEL_TEXT_BYTES];
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_attestation_members_json(json, &attestations.items[i], listing->now_ms);
         fc_json_text(json, "explanation",
                      fc_label_explanation(&attestations.items[i], listing->now_ms, text));
@@ -139,7 +139,7 @@ static enum fc_err show_pages(struct listing *listing)
     uint64_t source = 0, position = 0;
     enum fc_err err = FC_OK;
     for (bool more = true; more && err == FC_OK;) {
-        struct fc_buf arguments = {0};
+        struct fc_buf arguments = {};
         struct fc_unpack in;
         fc_pack_array(&arguments, 3);
         fc_message_put_hash(&arguments, &listing->participant);
@@ -177,7 +177,7 @@ static enum fc_err stop_at_first(void *ctx, const struct fc_own_offer *offer)
 static bool show_restricted(struct listing *listing)
 {
     enum fc_err err =
-        fc_client_own_offers(listing->client, &listing->participant, stop_at_first, NULL);
+        fc_client_own_offers(listing->client, &listing->participant, stop_at_first, nullptr);
     if (err == FC_E_KNOWN) {
         listing->restricted = true;
         /* Repeat the request with the participant's reading key, which opens those offers. */
@@ -194,7 +194,7 @@ static bool show_restricted(struct listing *listing)
 static uint64_t count_pending(struct fc_client *client)
 {
     struct fc_unpack in;
-    if (fc_client_call(client, FC_VERB_PENDING_OFFERS, NULL, &in) != FC_OK)
+    if (fc_client_call(client, FC_VERB_PENDING_OFFERS, nullptr, &in) != FC_OK)
         return 0;
     fc_unpack_array(&in, 1, 1);
     return fc_unpack_uint(&in, UINT64_MAX);
@@ -209,7 +209,7 @@ static enum fc_exit show_all(struct listing *listing)
     const uint64_t pending = count_pending(listing->client);
 
     /* The fc_json functions do nothing if `json` is NULL. */
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_hash(json, "participant", &listing->participant);
     fc_json_uint(json, "pending_offers", pending);
     fc_json_array(json, "offers");
@@ -254,7 +254,7 @@ static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *pars
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "cannot rebuild the search index");
     listing.now_ms = fc_clock_wall_ms();
-    listing.json = cli->json ? fc_json_create() : NULL;
+    listing.json = cli->json ? fc_json_create() : nullptr;
     status = show_all(&listing);
     fc_arena_finish(&listing.arena);
     return status;
@@ -271,7 +271,7 @@ const struct fc_command fc_command_labels = {
             "If you edit any of them, the label stops counting.",
     .example = "fedcat labels --problems",
     .options = options,
-    .input = &(struct input){.participant = NULL},
+    .input = &(struct input){.participant = nullptr},
     .work = run,
     .run = fc_client_run_command,
 };

@@ -57,7 +57,7 @@ static const struct fc_option options[] = {
      FC_TEXT(as)},
     {"every", 'e', "TIME", "Harvest interval (default: 1h)", FC_DURATION(every_ms)},
     {"name", 'n', "NAME", "Name of the source (default: derived from its URL)", FC_TEXT(name)},
-    {"any-address", 'a', NULL, "Allow the source to be on this machine or in a private network",
+    {"any-address", 'a', nullptr, "Allow the source to be on this machine or in a private network",
      FC_FLAG(any_address)},
     FC_TOKEN_OPTIONS,
     FC_LIST_OPTIONS,
@@ -68,34 +68,34 @@ static const struct fc_option options[] = {
      "With add: the group for entries that are visible only with the token or password. If the "
      "source has no token or password, all entries go to this group",
      FC_TEXT_ONCE(group)},
-    {"public", 0, NULL,
+    {"public", 0, nullptr,
      "With add: publish all entries to everyone, even those visible only with the token or "
      "password",
      FC_FLAG(public)},
-    {"no-public", 0, NULL,
+    {"no-public", 0, nullptr,
      "With add: publish only what is visible without the token or password, and nothing to a group",
      FC_FLAG(not_public)},
     {"max-delete", 0, "N|N%",
      "With run: allow deleting this many entries that the source no longer has (default: 10 "
      "entries or 10%, whichever is more, but never all of them)",
      FC_TEXT(max_delete)},
-    {"anew", 0, NULL, "With run: fetch everything, even if it has not changed", FC_FLAG(anew)},
-    {"take-over", 0, NULL,
+    {"anew", 0, nullptr, "With run: fetch everything, even if it has not changed", FC_FLAG(anew)},
+    {"take-over", 0, nullptr,
      "With run: replace entries that were published by hand under the source's keys, and bring "
      "back those that were deleted by hand",
      FC_FLAG(take_over)},
-    {"force", 0, NULL,
+    {"force", 0, nullptr,
      "With run: accept a price list even if it has suspicious prices, or columns that have become "
      "empty",
      FC_FLAG(force)},
-    {"scheduled", 0, NULL, "With run: do not repeat the warnings of an unchanged source",
+    {"scheduled", 0, nullptr, "With run: do not repeat the warnings of an unchanged source",
      FC_FLAG(scheduled)},
-    {"unattended", 0, NULL,
+    {"unattended", 0, nullptr,
      "With run: like --scheduled, but sign nothing while the node's automatic signing is paused",
      FC_FLAG(unattended)},
-    {"dry-run", 0, NULL, "With run: only show what would be done", FC_FLAG(dry_run)},
-    FC_ARGUMENT(verb, NULL),
-    FC_ARGUMENT(target, NULL),
+    {"dry-run", 0, nullptr, "With run: only show what would be done", FC_FLAG(dry_run)},
+    FC_ARGUMENT(verb, nullptr),
+    FC_ARGUMENT(target, nullptr),
     {0}};
 
 /* -- subcommands ------------------------------------------------------------------------------- */
@@ -128,7 +128,7 @@ static void print_source(struct fc_cli *cli, const struct fc_source *source)
     char paused[FC_SOURCE_PAUSE_TEXT_BYTES];
     if (cli->json) {
         struct fc_json *json = fc_json_create();
-        fc_source_json_own(json, NULL, source);
+        fc_source_json_own(json, nullptr, source);
         if (fc_cli_print_json_line(json) != FC_OK)
             fc_cli_warn(cli, "cannot write the output");
         return;
@@ -176,7 +176,7 @@ static void print_source(struct fc_cli *cli, const struct fc_source *source)
 /* A running node starts no harvest while its signing gate is closed. */
 static void warn_if_harvests_wait(struct fc_cli *cli)
 {
-    struct fc_client *client = NULL;
+    struct fc_client *client = nullptr;
     struct fc_signing_report report;
     if (!fc_client_node_runs(cli) || fc_client_open(cli, &client) != FC_OK)
         return;
@@ -210,7 +210,7 @@ static enum fc_exit run_list(struct fc_cli *cli)
 static enum fc_exit check_key(struct fc_cli *cli, const struct input *input)
 {
     struct fc_publisher_options key = {.as = input->as};
-    char *path = NULL;
+    char *path = nullptr;
     enum fc_err err = fc_publisher_key_path(cli, &key, &path);
     free(path);
     return err == FC_OK ? FC_EXIT_OK : cli->status;
@@ -221,7 +221,7 @@ static enum fc_exit check_key(struct fc_cli *cli, const struct input *input)
  * always exists. */
 static enum fc_exit check_group(struct fc_cli *cli, const struct input *input, const char *as)
 {
-    const struct fc_publisher_options key = {.as = as && as[0] ? as : NULL};
+    const struct fc_publisher_options key = {.as = as && as[0] ? as : nullptr};
     struct fc_publisher publisher;
     if (!input->group || strcmp(input->group, FC_GROUP_OF_MEMBERS) == 0)
         return FC_EXIT_OK;
@@ -392,7 +392,7 @@ static enum fc_exit change_access(struct fc_cli *cli, const struct input *input,
         source->token = (struct fc_token_supply){.command = ""};
     }
 
-    struct fc_crawl_credential *credential = NULL;
+    struct fc_crawl_credential *credential = nullptr;
     enum fc_exit status = set_access(cli, input, source);
     /* The credential is opened only to check that its file is readable. */
     if (status == FC_EXIT_OK && fc_token_options_given(&input->token))
@@ -421,7 +421,7 @@ static enum fc_exit change_access(struct fc_cli *cli, const struct input *input,
 
 static bool any_source_uses_key_name(const struct fc_home *home, const char *as)
 {
-    struct fc_source *list = NULL;
+    struct fc_source *list = nullptr;
     size_t count = 0;
     bool found = false;
     if (fc_source_list(home, &list, &count) != FC_OK)
@@ -436,7 +436,7 @@ static bool any_source_uses_key_name(const struct fc_home *home, const char *as)
 static bool find_key_name(struct fc_cli *cli, const char *id_or_name,
                           char key_name[FC_HOME_NAME_BYTES_MAX + 1])
 {
-    struct fc_client *client = NULL;
+    struct fc_client *client = nullptr;
     struct fc_hash id;
     struct fc_message_participant participant;
     struct fc_certificate certificate;
@@ -484,7 +484,7 @@ static const char *resolve_key_name(struct fc_cli *cli, const char *as,
 static bool suit_list_options(struct fc_cli *cli, const struct input *input,
                               const struct fc_source *source, const char *mapping)
 {
-    const char *problem = NULL;
+    const char *problem = nullptr;
     if (!fc_source_is_list(source) && (input->base || fc_list_options_given(&input->list)))
         problem = "--map, --base, --service and --max-age are only for price lists";
     else if (strcmp(source->kind, FC_SOURCE_KIND_MAPPED) == 0 && !mapping)
@@ -675,7 +675,7 @@ static enum fc_exit run_add(struct fc_cli *cli, const struct input *typed)
 static enum fc_exit run_check(struct fc_cli *cli, const struct input *input)
 {
     struct fc_source source = {.paused = false};
-    struct fc_crawl_credential *credential = NULL;
+    struct fc_crawl_credential *credential = nullptr;
     if (strlen(input->target) >= sizeof source.url)
         return refuse_too_long(cli, input->target);
     snprintf(source.url, sizeof source.url, "%s", input->target);
@@ -701,7 +701,7 @@ static enum fc_exit harvest_one(struct fc_cli *cli, const struct input *input,
                                                  .is_unattended = input->unattended,
                                                  .takes_over = input->take_over,
                                                  .forces = input->force,
-                                                 .limited = input->max_delete != NULL};
+                                                 .limited = input->max_delete != nullptr};
     if (input->max_delete && fc_number_share(input->max_delete, &harvest_options.deletes_max,
                                              &harvest_options.percent) != FC_OK) {
         fc_cli_warn(cli, "--max-delete must be a number of entries or a percentage such as 20%%");
@@ -761,7 +761,7 @@ static enum fc_exit run_remove(struct fc_cli *cli, const struct fc_source *sourc
 
 static enum fc_exit run_report(struct fc_cli *cli, const struct fc_source *source)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     struct fc_json *json = fc_json_create();
     enum fc_err err = fc_source_read_report(&cli->home, source->name, &text);
     if (err == FC_E_MISSING)
@@ -771,7 +771,7 @@ static enum fc_exit run_report(struct fc_cli *cli, const struct fc_source *sourc
 
     enum fc_exit status = FC_EXIT_MISSING;
     if (err == FC_OK) {
-        fc_json_made(json, NULL, fc_buf_span(&text)); /* the stored report is JSON already */
+        fc_json_made(json, nullptr, fc_buf_span(&text)); /* the stored report is JSON already */
         status = fc_cli_print_json(cli, json);
     } else {
         fc_json_destroy(json);
@@ -783,7 +783,7 @@ static enum fc_exit run_report(struct fc_cli *cli, const struct fc_source *sourc
 /* -- the command ------------------------------------------------------------------------------- */
 
 static const char *const verbs[] = {"add",   "list",   "check",  "run",  "report",
-                                    "pause", "resume", "remove", "maps", NULL};
+                                    "pause", "resume", "remove", "maps", nullptr};
 
 /* A pasted URL often has blanks around it. One that is too long is refused later. */
 static void trim_argument(struct input *input)

@@ -19,7 +19,7 @@ static const struct fc_option options[] = {
     {"source", 's', "NAME", "Report on the entries of this source", FC_TEXT(source)},
     {"limit", 'n', "COUNT", "Maximum number of kinds of violation (default: 20)",
      FC_NUMBER(limit, FC_VERDICT_REPORT_ROWS_MAX)},
-    FC_ARGUMENT(participant, NULL),
+    FC_ARGUMENT(participant, nullptr),
     {0}};
 
 static void check(struct argp_state *state)
@@ -46,7 +46,7 @@ static void print_report(const struct fc_json_value *report)
 {
     const struct fc_json_value *rows = fc_json_get(report, "violations");
     int64_t others = fc_json_as_int(fc_json_get(report, "others"));
-    uint64_t entries[FC_VERDICTS] = {0};
+    uint64_t entries[FC_VERDICTS] = {};
     if (!fc_json_get_text(report, "rules")) {
         puts("the federation has no validation rules; see fedcat rules --help");
         return;
@@ -71,13 +71,13 @@ static void print_report(const struct fc_json_value *report)
 
 static enum fc_exit print_response(struct fc_cli *cli, struct fc_span text)
 {
-    struct fc_json_value *report = NULL;
+    struct fc_json_value *report = nullptr;
     if (cli->json) {
         struct fc_json *json = fc_json_create();
-        fc_json_embed(json, NULL, text);
+        fc_json_embed(json, nullptr, text);
         return fc_cli_print_json(cli, json);
     }
-    enum fc_err err = fc_json_parse(text, &report, NULL);
+    enum fc_err err = fc_json_parse(text, &report, nullptr);
     if (err == FC_OK)
         print_report(report);
     fc_json_free(report);
@@ -89,7 +89,7 @@ static enum fc_exit print_response(struct fc_cli *cli, struct fc_span text)
 static enum fc_exit report(struct fc_cli *cli, struct fc_client *client, void *parsed_input)
 {
     const struct input *input = parsed_input;
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     struct fc_unpack in;
     struct fc_hash id;
     if (!input->source) {
@@ -104,7 +104,7 @@ static enum fc_exit report(struct fc_cli *cli, struct fc_client *client, void *p
         return fc_cli_fail(cli, err, "cannot rebuild the search index");
 
     fc_pack_array(&arguments, 3);
-    fc_message_put_hash_or_nil(&arguments, input->source ? NULL : &id);
+    fc_message_put_hash_or_nil(&arguments, input->source ? nullptr : &id);
     fc_pack_str(&arguments, fc_span_str(input->source ? input->source : ""));
     fc_pack_uint(&arguments, input->limit);
     err = fc_client_call(client, FC_VERB_VIOLATIONS, &arguments, &in);

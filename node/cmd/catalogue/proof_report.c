@@ -48,7 +48,7 @@ const char *fc_proof_report_refusal(enum fc_proof_validity validity)
 static const struct {
     const char *name, *text;
 } receipt_problems[] = {
-    [FC_RECEIPT_VALID] = {NULL, ""},
+    [FC_RECEIPT_VALID] = {nullptr, ""},
     [FC_RECEIPT_NEEDS_RECORDS] = {"needs_records",
                                   "the key that signed the receipt cannot be traced to that member "
                                   "without the federation's records; add --records FILE"},
@@ -82,7 +82,7 @@ static struct findings collect_findings(const struct fc_proof_report *report)
 {
     const struct fc_proof *proof = report->proof;
     const struct fc_ledger *ledger = report->ledger;
-    struct findings findings = {0};
+    struct findings findings = {};
     struct fc_participant member;
     if (!ledger || fc_ledger_participant(ledger, &proof->participant, &member) != FC_OK)
         return findings;
@@ -90,7 +90,7 @@ static struct findings collect_findings(const struct fc_proof_report *report)
     const struct fc_certificate *current = &member.certificate->certificate;
     const struct fc_held *used = fc_ledger_find(ledger, &proof->head.certificate);
     fc_ledger_charter(ledger, &findings.disputed); /* called only to learn whether it is disputed */
-    findings.frozen = member.revocation != NULL;
+    findings.frozen = member.revocation != nullptr;
     findings.expired = current->not_after_ms < fc_clock_wall_ms();
     findings.key_replaced = !fc_key_eq(&current->feed_key, &proof->certificate.feed_key);
     /* The first test looks at the certificate's keys alone. The second also catches a replaced key
@@ -124,7 +124,7 @@ const char *fc_proof_report_why_inactive(const struct fc_proof_report *report, c
         return "the governors have taken this version of the entry down";
     if (!proof->has_content) /* the records may be older than the takedown */
         return "it lacks the document, as it would after a takedown";
-    return NULL;
+    return nullptr;
 }
 
 /* Counts the proof's valid receipts. A receipt is a witness's signed statement that its node held
@@ -178,7 +178,7 @@ static bool is_confirmed(const struct fc_proof_report *report)
 
 static struct sentences what_it_shows(const struct fc_proof_report *report)
 {
-    struct sentences list = {0};
+    struct sentences list = {};
     add_sentence(
         &list, report->proof->present
                    ? "a key certified for this participant signed a version of its feed that has "
@@ -199,7 +199,7 @@ static struct sentences what_it_does_not_show(const struct fc_proof_report *repo
                                               const struct findings *findings)
 {
     const struct fc_proof *proof = report->proof;
-    struct sentences list = {0};
+    struct sentences list = {};
     if (is_confirmed(report))
         add_sentence(&list,
                      "that the version is as old as its date: that is the signer's own claim");
@@ -235,7 +235,7 @@ static struct sentences what_it_does_not_show(const struct fc_proof_report *repo
 static struct sentences collect_warnings(const struct fc_proof_report *report,
                                          const struct findings *findings)
 {
-    struct sentences list = {0};
+    struct sentences list = {};
     if (report->proof->present && report->proof->entry.status != FC_STATUS_ACTIVE)
         add_sentence(&list, "the entry was not active in this version: see its status");
     if (findings->takedown)
@@ -301,7 +301,7 @@ static void print_governance(const struct fc_proof_report *report)
         return;
     }
     printf("  governance     valid under charter version %" PRIu64 ", according to ",
-           fc_ledger_charter(report->ledger, NULL)->charter.version);
+           fc_ledger_charter(report->ledger, nullptr)->charter.version);
     if (!report->records)
         printf("this node's records\n");
     else if (report->records_ms == 0)
@@ -365,7 +365,7 @@ static void put_list(struct fc_json *json, const char *name, struct sentences li
 {
     fc_json_array(json, name);
     for (size_t i = 0; i < list.count; i++)
-        fc_json_text(json, NULL, list.items[i]);
+        fc_json_text(json, nullptr, list.items[i]);
     fc_json_end(json);
 }
 
@@ -375,7 +375,7 @@ static void put_receipts(struct fc_json *json, const struct fc_proof_report *rep
     for (uint32_t i = 0; i < report->proof->receipt_count; i++) {
         const struct fc_receipt receipt = named_receipt(report, i);
         const enum fc_receipt_validity validity = fc_receipt_validity(report->ledger, &receipt);
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_hash(json, "witness", &receipt.witness);
         fc_json_span(json, "name", receipt.name);
         fc_json_span(json, "country", receipt.country);
@@ -396,9 +396,10 @@ static void put_governance(struct fc_json *json, const struct fc_proof_report *r
         return;
     }
     fc_json_object(json, "governance");
-    fc_json_uint(json, "charter_version", fc_ledger_charter(report->ledger, NULL)->charter.version);
+    fc_json_uint(json, "charter_version",
+                 fc_ledger_charter(report->ledger, nullptr)->charter.version);
     fc_json_time(json, "records_date", report->records_ms);
-    fc_json_bool(json, "taken_down", findings->takedown != NULL);
+    fc_json_bool(json, "taken_down", findings->takedown != nullptr);
     fc_json_bool(json, "imposed_keys", findings->key_imposed || report->has_imposed_keys);
     fc_json_bool(json, "signed_with_imposed_key", findings->key_imposed);
     fc_json_bool(json, "key_replaced", findings->key_replaced);
@@ -415,7 +416,7 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct fc_proof_report 
     const struct fc_proof *proof = report->proof;
     char version[FC_VERSION_TEXT_BYTES];
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_bool(json, "valid", true);
     fc_json_bool(json, "present", proof->present);
     fc_json_span(json, "key", proof->key);

@@ -33,7 +33,7 @@ struct follow {
 static enum fc_err send_request(const struct follow *follow, struct fc_client *client,
                                 bool with_changes, struct fc_unpack *in)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     fc_pack_array(&arguments, with_changes ? 6 : 5);
     fc_pack_str(&arguments, follow->query);
     fc_pack_uint(&arguments, follow->epoch);
@@ -123,13 +123,13 @@ static enum fc_exit show_new_matches(struct follow *follow, struct fc_client *cl
 static bool wait_for_next_poll(const struct follow *follow)
 {
     const struct timespec pause = {.tv_sec = POLL_INTERVAL_S};
-    return sigtimedwait(&follow->stop_signals, NULL, &pause) < 0;
+    return sigtimedwait(&follow->stop_signals, nullptr, &pause) < 0;
 }
 
 enum fc_exit fc_search_follow(struct fc_cli *cli, struct fc_span query, fc_search_follow_show *show)
 {
     struct follow follow = {.cli = cli, .query = query, .show = show};
-    struct fc_client *first = NULL;
+    struct fc_client *first = nullptr;
     enum fc_exit status = FC_EXIT_OK;
     bool reported_stopped = false;
     if (fc_client_open(cli, &first) != FC_OK) /* fails if there is no node; also locates its home */
@@ -140,10 +140,10 @@ enum fc_exit fc_search_follow(struct fc_cli *cli, struct fc_span query, fc_searc
     sigaddset(&follow.stop_signals, SIGINT);
     sigaddset(&follow.stop_signals, SIGTERM);
     sigaddset(&follow.stop_signals, SIGHUP);
-    sigprocmask(SIG_BLOCK, &follow.stop_signals, NULL);
+    sigprocmask(SIG_BLOCK, &follow.stop_signals, nullptr);
 
     do {
-        struct fc_client *client = NULL;
+        struct fc_client *client = nullptr;
         /* Without a node this process would open the store, and keep a node from starting. */
         if (!fc_client_node_runs(cli)) {
             if (!reported_stopped) {

@@ -10,7 +10,7 @@
 void fc_search_rows_read(struct fc_client *client, const struct fc_query_hit *hit,
                          const struct fc_row_reader *reader, struct fc_search_rows *out)
 {
-    *out = (struct fc_search_rows){0};
+    *out = (struct fc_search_rows){};
     const bool is_service = fc_span_eq(hit->kind, fc_span_str("service"));
     if (!is_service && hit->attestations.len == 0)
         return;
@@ -51,11 +51,11 @@ static void read_conversion(const struct fc_json_value *converted, struct fc_con
 void fc_search_rows_read_for_table(struct fc_client *client, const struct fc_query_hit *hit,
                                    struct fc_row_reader reader, struct fc_search_rows *out)
 {
-    struct fc_json_value *monthly = NULL;
+    struct fc_json_value *monthly = nullptr;
     struct fc_converted_cost cost;
-    struct fc_exchange exchange = {0};
-    const struct fc_json_value *converted = NULL;
-    if (hit->monthly.len > 0 && fc_json_parse(hit->monthly, &monthly, NULL) == FC_OK)
+    struct fc_exchange exchange = {};
+    const struct fc_json_value *converted = nullptr;
+    if (hit->monthly.len > 0 && fc_json_parse(hit->monthly, &monthly, nullptr) == FC_OK)
         converted = fc_json_get(monthly, "converted");
     if (converted) {
         read_conversion(converted, &cost, &exchange);

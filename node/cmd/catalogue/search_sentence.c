@@ -51,10 +51,10 @@ enum fc_err fc_search_sentence_json(struct fc_json *json, const struct fc_senten
         reading->query = fc_span_str(sentence->query);
     fc_search_parts_add_text(&reading->parts, text, sentence);
     fc_query_init(&query);
-    if (fc_query_parse(&query, reading->query, NULL) == FC_OK)
+    if (fc_query_parse(&query, reading->query, nullptr) == FC_OK)
         fc_search_parts_set_order(&reading->parts, &query);
 
-    fc_languages_read(language, NULL, languages);
+    fc_languages_read(language, nullptr, languages);
     const struct fc_search_labeller labeller = {.words = fc_words_choose(languages)};
     const enum fc_err err = fc_search_reading_json(json, reading, &labeller, "");
     fc_search_reading_destroy(reading);

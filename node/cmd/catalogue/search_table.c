@@ -200,7 +200,7 @@ static void add_states(struct table *table, const struct fc_search_line *line)
 static void collect_marks(struct table *table, const struct fc_search_line *line)
 {
     const struct fc_fact_rows *rows = &line->rows.rows;
-    struct fc_buf numbers = {0};
+    struct fc_buf numbers = {};
     char more[32];
     fc_buf_clear(&table->marks);
     add_states(table, line);
@@ -239,7 +239,7 @@ static void print_marks(const struct table *table)
 
 static enum fc_err print_footnotes(const struct table *table)
 {
-    struct fc_buf shared = {0};
+    struct fc_buf shared = {};
     fc_machine_summary_shared(&table->summary, table->words, &shared);
     if (shared.len > 0)
         print_wrapped(table, fc_buf_span(&shared), 0, INDENT);
@@ -259,13 +259,13 @@ enum fc_err fc_search_print_table(const struct fc_cli *cli, const struct fc_sear
     struct table table = {.words = fc_words_choose("en"), .screen_width = screen_width()};
     for (uint32_t i = 0; i < count; i++)
         fc_machine_summary_add(&table.summary, &lines[i].rows.rows);
-    measure(&table, NULL);
+    measure(&table, nullptr);
     for (uint32_t i = 0; i < count; i++)
         measure(&table, &lines[i]);
     fit(&table);
 
     (void)fputs(fc_cli_bold(cli), stdout);
-    print_cells(&table, NULL);
+    print_cells(&table, nullptr);
     puts(fc_cli_plain(cli));
     enum fc_err err = fc_buf_check(&table.summary.remarks);
     for (uint32_t i = 0; i < count && err == FC_OK; i++) {

@@ -12,9 +12,9 @@ enum { NAME_COLUMNS = 60 };
 /* Returns NULL for a text that is empty or invalid. */
 static struct fc_json_value *parse_json(struct fc_span text)
 {
-    struct fc_json_value *value = NULL;
-    if (text.len == 0 || fc_json_parse(text, &value, NULL) != FC_OK)
-        return NULL;
+    struct fc_json_value *value = nullptr;
+    if (text.len == 0 || fc_json_parse(text, &value, nullptr) != FC_OK)
+        return nullptr;
     return value;
 }
 
@@ -96,13 +96,13 @@ void fc_search_copy_unjudged(struct fc_json *json, struct fc_span unjudged,
                              const struct fc_query_fault *parser_note)
 {
     struct fc_json_value *value = parse_json(unjudged);
-    struct fc_query_fault search_note = {0};
+    struct fc_query_fault search_note = {};
     (void)snprintf(search_note.text, sizeof search_note.text, "%s", text_or_empty(value, "note"));
     const bool shows_parser_note = fc_query_note_to_show(parser_note, &search_note) == parser_note;
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     const struct fc_json_value *member;
     const char *name;
-    for (void *cursor = NULL; (name = fc_json_next(value, &cursor, &member));) {
+    for (void *cursor = nullptr; (name = fc_json_next(value, &cursor, &member));) {
         /* A note consists of "note", "note_code", "note_at" and so on. */
         const bool is_part_of_note = strncmp(name, "note", strlen("note")) == 0;
         if (is_part_of_note && shows_parser_note)

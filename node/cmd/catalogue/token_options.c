@@ -32,7 +32,7 @@ static void check_token_endpoint(struct argp_state *state, const struct fc_token
 void fc_token_options_check(struct argp_state *state, const struct fc_token_options *options,
                             const char *verb)
 {
-    if ((options->file != NULL) + (options->command != NULL) + (options->url != NULL) > 1)
+    if ((options->file != nullptr) + (options->command != nullptr) + (options->url != nullptr) > 1)
         argp_error(state, "--token-file, --token-command and --token-url are mutually exclusive");
     if ((options->command || options->url) && strcmp(verb, "add") != 0 &&
         strcmp(verb, "check") != 0)
@@ -80,7 +80,7 @@ static bool is_relative(const char *command)
 enum fc_exit fc_token_options_open(struct fc_cli *cli, const struct fc_source *source,
                                    struct fc_crawl_credential **credential)
 {
-    struct fc_error error = {0};
+    struct fc_error error = {};
     enum fc_err err = fc_credential_create(source, credential, &error);
     if (err == FC_OK)
         return FC_EXIT_OK;

@@ -9,7 +9,7 @@ static enum fc_err write_block_json(void *ctx, const struct fc_block *block)
     struct fc_json *json = ctx;
     if (block->lifted)
         return FC_OK;
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_hash(json, "participant", &block->participant);
     fc_json_span(json, "name", block->name);
     fc_show_span_json(json, "key", block->key);
@@ -50,7 +50,7 @@ static enum fc_err print_status_line(void *ctx, const struct fc_block *block)
 void fc_status_blocks_print(struct fc_client *client)
 {
     /* The argument `true` selects only the participants whose feed keys are on this node. */
-    enum fc_err err = fc_client_blocks(client, NULL, true, print_status_line, NULL);
+    enum fc_err err = fc_client_blocks(client, nullptr, true, print_status_line, nullptr);
     if (err != FC_OK)
         printf("%-12sunknown: %s\n", "blocked", fc_client_explain(client, err));
 }
@@ -58,7 +58,7 @@ void fc_status_blocks_print(struct fc_client *client)
 void fc_status_blocks_json(struct fc_json *json, struct fc_client *client)
 {
     fc_json_array(json, "blocked");
-    enum fc_err err = fc_client_blocks(client, NULL, true, write_block_json, json);
+    enum fc_err err = fc_client_blocks(client, nullptr, true, write_block_json, json);
     fc_json_end(json);
     if (err != FC_OK)
         fc_json_text(json, "blocked_error", fc_client_explain(client, err));
@@ -76,15 +76,15 @@ static enum fc_err print_active_block(void *ctx, const struct fc_block *block)
 
 static enum fc_exit list_blocks(struct fc_cli *cli, struct fc_client *client, void *input)
 {
-    struct fc_json *json = cli->json ? fc_json_create() : NULL;
+    struct fc_json *json = cli->json ? fc_json_create() : nullptr;
     size_t count = 0;
     (void)input;
-    fc_json_array(json, NULL);
+    fc_json_array(json, nullptr);
     enum fc_err err;
     if (cli->json)
-        err = fc_client_blocks(client, NULL, false, write_block_json, json);
+        err = fc_client_blocks(client, nullptr, false, write_block_json, json);
     else
-        err = fc_client_blocks(client, NULL, false, print_active_block, &count);
+        err = fc_client_blocks(client, nullptr, false, print_active_block, &count);
     fc_json_end(json);
     if (err != FC_OK) {
         fc_json_destroy(json);

@@ -24,7 +24,7 @@ static const struct fc_option options[] = {
      FC_TEXT(encoding)},
     {"out", 'o', "FILE", "Output file for the applications (default: applications.fcr)",
      FC_TEXT(out)},
-    {"seal", 's', NULL, "Protect all new recovery keys with one passphrase", FC_FLAG(sealed)},
+    {"seal", 's', nullptr, "Protect all new recovery keys with one passphrase", FC_FLAG(sealed)},
     FC_ARGUMENT(path, "missing argument: the CSV file of participants"),
     {0}};
 
@@ -36,7 +36,7 @@ static enum fc_exit ensure_key(struct fc_cli *cli, enum fc_key_kind kind, const 
                                bool sealed, bool *created)
 {
     struct fc_key public_key;
-    char *path = NULL;
+    char *path = nullptr;
     enum fc_exit status = fc_cli_key_path(cli, fc_key_kind_name(kind), name, &path);
     if (status == FC_EXIT_OK && access(path, F_OK) != 0)
         *created = fc_passphrase_create_key(cli, path, kind, sealed, &public_key, &status) == FC_OK;
@@ -46,7 +46,7 @@ static enum fc_exit ensure_key(struct fc_cli *cli, enum fc_key_kind kind, const 
 
 static void delete_key(struct fc_cli *cli, enum fc_key_kind kind, const char *name)
 {
-    char *path = NULL;
+    char *path = nullptr;
     if (fc_cli_key_path(cli, fc_key_kind_name(kind), name, &path) == FC_EXIT_OK)
         fc_keyfile_discard(path);
     free(path);
@@ -66,7 +66,7 @@ static void delete_new_keys(struct fc_cli *cli, const struct fc_hosted *item)
 static enum fc_exit append_application(struct fc_cli *cli, const struct fc_ledger *ledger,
                                        struct fc_hosted *item, struct fc_buf *out)
 {
-    char *feed = NULL, *recovery = NULL;
+    char *feed = nullptr, *recovery = nullptr;
     enum fc_exit status = fc_cli_key_path(cli, "feed", item->key, &feed);
     if (status == FC_EXIT_OK)
         status = fc_cli_key_path(cli, "recovery", item->key, &recovery);
@@ -77,7 +77,7 @@ static enum fc_exit append_application(struct fc_cli *cli, const struct fc_ledge
         .federation = fc_ledger_charter_version(ledger, 1)->record.hash,
         .feed = feed,
         .recovery = recovery,
-        .ledger = NULL, /* fc_hosted_read found no participant with this recovery key */
+        .ledger = nullptr, /* fc_hosted_read found no participant with this recovery key */
     };
     if (status == FC_EXIT_OK)
         status = fc_application_make(cli, &applicant, out, &item->participant);
@@ -92,7 +92,7 @@ static enum fc_exit append_application(struct fc_cli *cli, const struct fc_ledge
 static enum fc_exit host_all(struct fc_cli *cli, const struct input *input,
                              const struct fc_ledger *ledger, struct fc_hosted_list *list)
 {
-    struct fc_buf applications = {0};
+    struct fc_buf applications = {};
     enum fc_exit status = FC_EXIT_OK;
     for (size_t i = 0; i < list->count && status == FC_EXIT_OK; i++) {
         if (list->items[i].member)
@@ -125,15 +125,15 @@ static enum fc_exit report(struct fc_cli *cli, const struct input *input,
                            const struct fc_hosted_list *list)
 {
     /* Without --json, `json` is NULL and the fc_json calls do nothing. */
-    struct fc_json *json = cli->json ? fc_json_create() : NULL;
+    struct fc_json *json = cli->json ? fc_json_create() : nullptr;
     size_t applied = 0;
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_array(json, "participants");
     for (size_t i = 0; i < list->count; i++) {
         const struct fc_hosted *item = &list->items[i];
         if (!item->member)
             applied++;
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "name", item->name);
         fc_json_hash(json, "participant", &item->participant);
         fc_json_text(json, "keys", item->key);
@@ -143,7 +143,7 @@ static enum fc_exit report(struct fc_cli *cli, const struct input *input,
             printf("%s\n    publishes with --as %s\n", item->name, item->key);
     }
     fc_json_end(json);
-    fc_json_text(json, "file", applied > 0 ? input->out : NULL);
+    fc_json_text(json, "file", applied > 0 ? input->out : nullptr);
     fc_json_end(json);
 
     if (cli->json)
@@ -157,7 +157,7 @@ static enum fc_exit report(struct fc_cli *cli, const struct input *input,
 static enum fc_exit read_table(struct fc_cli *cli, const char *path, const char *encoding,
                                struct fc_workbook *table)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     const struct fc_workbook_options read_options = {.encoding = encoding,
                                                      .is_heading = fc_heading_is_known};
     enum fc_err err = fc_file_read(path, FC_WORKBOOK_BYTES_MAX, &bytes);
@@ -182,10 +182,10 @@ static enum fc_exit read_table(struct fc_cli *cli, const char *path, const char 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {.out = "applications.fcr"};
-    struct fc_workbook table = {0};
-    struct fc_hosted_list list = {0};
-    struct fc_ledger *ledger = NULL;
-    struct fc_buf passphrase = {0};
+    struct fc_workbook table = {};
+    struct fc_hosted_list list = {};
+    struct fc_ledger *ledger = nullptr;
+    struct fc_buf passphrase = {};
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status != FC_EXIT_OK)
         return status;
@@ -194,7 +194,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     fc_passphrase_keep(cli, &passphrase);
     status = read_table(cli, input.path, input.encoding, &table);
     if (status == FC_EXIT_OK)
-        status = fc_governance_open(cli, NULL, &ledger);
+        status = fc_governance_open(cli, nullptr, &ledger);
     /* This call only checks that there is a charter, and sets `status` if there is none. */
     if (status == FC_EXIT_OK)
         (void)fc_governance_charter(cli, ledger, &status);

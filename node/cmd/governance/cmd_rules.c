@@ -48,7 +48,7 @@ enum action {
 };
 static const char *const actions[] = {"add",     "remove",     "try",    "list",   "export",
                                       "private", "restricted", "issuer", "mirror", "identity",
-                                      "set",     "get",        NULL};
+                                      "set",     "get",        nullptr};
 
 struct input {
     struct fc_governance_input common;
@@ -106,11 +106,11 @@ static const struct fc_option options[] = {
      "Build on an earlier proposal instead of the rules in force. Give the proposal's file or its "
      "hash",
      FC_TEXT(edit.amend)},
-    {"fresh", 0, NULL, "Start from an empty rule set or list", FC_FLAG(edit.fresh)},
+    {"fresh", 0, nullptr, "Start from an empty rule set or list", FC_FLAG(edit.fresh)},
     {"reason", 0, "TEXT", "Reason for the change, visible to everyone", FC_TEXT(reason)},
     FC_GOVERNANCE_OPTIONS_WITHOUT_RECORDS,
-    FC_ARGUMENT(action_name, NULL),
-    FC_ARGUMENTS(arguments, argument_count, NULL),
+    FC_ARGUMENT(action_name, nullptr),
+    FC_ARGUMENTS(arguments, argument_count, nullptr),
     {0}};
 
 static bool edits_a_list(enum action action)
@@ -280,7 +280,7 @@ static enum fc_exit sign_and_publish(struct fc_cli *cli, struct fc_client *clien
         .name = input->name,
         .reason = fc_span_str(input->reason ? input->reason : ""),
         .data = data};
-    struct fc_buf unsigned_record = {0};
+    struct fc_buf unsigned_record = {};
     struct fc_record record;
     enum fc_exit status = fc_section_rule_write(cli, ledger, &proposal, &unsigned_record);
     if (status == FC_EXIT_OK) {
@@ -305,7 +305,7 @@ static void warn_of_open_proposals(struct fc_cli *cli, const struct input *input
         fc_amended_section(cli, input->edit.amend, input->name, &amended) == FC_EXIT_OK)
         fc_open_proposals_warn(cli, ledger, rule, &amended);
     else
-        fc_open_proposals_warn(cli, ledger, rule, NULL);
+        fc_open_proposals_warn(cli, ledger, rule, nullptr);
 }
 
 /* Publishes `data` as the section's new content, and writes the rule for governors to sign. Closes
@@ -314,9 +314,9 @@ static enum fc_exit propose(struct fc_cli *cli, struct fc_client *client, const 
                             struct fc_span data)
 {
     struct fc_governance_input common = input->common;
-    struct fc_signing signing = {0};
-    struct fc_ledger *ledger = NULL;
-    struct fc_buf record = {0};
+    struct fc_signing signing = {};
+    struct fc_ledger *ledger = nullptr;
+    struct fc_buf record = {};
     enum fc_exit status = fc_governance_from(cli, client, &ledger);
     if (status == FC_EXIT_OK && fc_governance_charter(cli, ledger, &status))
         status = fc_signing_open(cli, common.keys, common.key_count, FC_KEY_BY_OPTION, &signing);
@@ -341,8 +341,8 @@ static enum fc_exit propose(struct fc_cli *cli, struct fc_client *client, const 
 static enum fc_exit print_section(struct fc_cli *cli, struct fc_client *client,
                                   const struct input *input)
 {
-    struct fc_ledger *ledger = NULL;
-    struct fc_buf data = {0};
+    struct fc_ledger *ledger = nullptr;
+    struct fc_buf data = {};
     enum fc_exit status = fc_governance_from(cli, client, &ledger);
     if (status != FC_EXIT_OK)
         return status;
@@ -370,7 +370,7 @@ static enum fc_exit print_section(struct fc_cli *cli, struct fc_client *client,
 static enum fc_exit read_section(struct fc_cli *cli, const struct input *input, struct fc_buf *data)
 {
     const char *path = input->arguments[1];
-    struct fc_ruleset *rules = NULL;
+    struct fc_ruleset *rules = nullptr;
     struct fc_error error;
     enum fc_err err = fc_file_read(path, FC_SECTION_BYTES_MAX, data);
     if (err == FC_E_BOUND)
@@ -379,7 +379,7 @@ static enum fc_exit read_section(struct fc_cli *cli, const struct input *input, 
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", path);
 
-    struct fc_member_section list = {0};
+    struct fc_member_section list = {};
     if (fc_member_section_named(input->name, &list.kind)) {
         const bool is_valid = fc_member_section_parse(&list, fc_buf_span(data));
         if (!is_valid)
@@ -426,9 +426,9 @@ static bool has_proposal(const struct fc_cli *cli, enum action action,
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
-    struct input input = {0};
-    struct fc_client *client = NULL;
-    struct fc_ruleset_draft draft = {0};
+    struct input input = {};
+    struct fc_client *client = nullptr;
+    struct fc_ruleset_draft draft = {};
     enum fc_exit status = fc_client_begin(cli, argc, argv, &input, &client);
     if (status != FC_EXIT_OK)
         return status;
@@ -439,7 +439,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     if (action == GET)
         status = print_section(cli, client, &input);
     else if (action == LIST || action == EXPORT)
-        status = fc_ruleset_list(cli, client, action == EXPORT ? input.arguments[0] : NULL);
+        status = fc_ruleset_list(cli, client, action == EXPORT ? input.arguments[0] : nullptr);
     else if (action == PRIVATE)
         fc_buf_put(&draft.data, fc_privacy_data(input.makes_private));
     else if (action == RESTRICTED)

@@ -37,7 +37,7 @@ static bool is_plain_did(const char *text)
 static void add_extra_argument(struct fc_issuer_edit *edit, const char *word,
                                struct argp_state *state)
 {
-    const bool is_scheme = fc_code_find(FC_CODES_SCHEME, fc_span_str(word)) != NULL;
+    const bool is_scheme = fc_code_find(FC_CODES_SCHEME, fc_span_str(word)) != nullptr;
     /* After --keys the word is taken as a file, unless it names a scheme and no such file
      * exists. */
     const bool is_file = edit->key_file_count > 0 && (!is_scheme || access(word, F_OK) == 0);
@@ -75,10 +75,10 @@ static void check_add(const struct fc_issuer_edit *edit, struct argp_state *stat
 void fc_issuer_edit_check(struct fc_issuer_edit *edit, char *const *words, int count,
                           struct argp_state *state)
 {
-    static const char *const actions[] = {"add", "remove", "list", NULL};
-    fc_cli_check_subcommand(state, count > 0 ? words[0] : NULL, actions);
+    static const char *const actions[] = {"add", "remove", "list", nullptr};
+    fc_cli_check_subcommand(state, count > 0 ? words[0] : nullptr, actions);
     edit->action = (enum fc_issuer_action)fc_span_index(fc_span_str(words[0]), actions);
-    edit->issuer = count > 1 ? words[1] : NULL;
+    edit->issuer = count > 1 ? words[1] : nullptr;
     if (edit->action == FC_ISSUER_LIST && (count > 1 || edit->amend || edit->fresh))
         argp_error(state, "expected issuer list, without --amend or --fresh");
     if (edit->action == FC_ISSUER_REMOVE && count != 2)
@@ -160,7 +160,7 @@ static enum fc_err add_key(void *ctx, const struct fc_json_view *jwk)
 static enum fc_err read_key_file(const struct fc_public_keys *keys, const char *path,
                                  const char *did)
 {
-    struct fc_buf bytes = {0}, decoded = {0};
+    struct fc_buf bytes = {}, decoded = {};
     struct fc_span text;
     enum fc_err err = fc_file_read(path, FC_CONTENT_BYTES_MAX, &bytes);
     if (err == FC_OK)

@@ -29,7 +29,7 @@ enum fc_exit fc_amended_section(struct fc_cli *cli, const char *path, const char
                                 struct fc_hash *out)
 {
     const struct fc_hash name = fc_key_hash(fc_span_str(section));
-    struct fc_record_file file = {0};
+    struct fc_record_file file = {};
     struct fc_takedown takedown;
     if (fc_cli_hash(path, out) == FC_OK)
         return FC_EXIT_OK;
@@ -84,7 +84,7 @@ static enum fc_exit load_base_list(struct draft *draft, struct fc_client *client
         fc_client_issuers_in_force(client, draft->ledger, &draft->in_force, &error);
     const enum fc_issuers_state state = draft->in_force.state;
     if (draft->edit->fresh)
-        return copy_base_list(draft, &(struct fc_issuers){0});
+        return copy_base_list(draft, &(struct fc_issuers){});
     if (draft->edit->amend) {
         const enum fc_exit status = load_amended(draft, client);
         if (status != FC_EXIT_OK)
@@ -249,7 +249,7 @@ static enum fc_err check_keys(const struct fc_issuers *issuers, struct fc_error 
  * out as fc_issuers_write does, and otherwise all of it. */
 static size_t bytes_to_read(const struct fc_issuers *issuers, struct fc_span data)
 {
-    struct fc_buf ours = {0};
+    struct fc_buf ours = {};
     const size_t summary_len = fc_issuers_write(issuers->items, issuers->count, &ours);
     const bool same = !ours.failed && fc_span_begins(data, fc_span(ours.data, summary_len));
     fc_buf_finish(&ours);

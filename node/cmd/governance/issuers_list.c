@@ -12,13 +12,13 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct fc_issuers *issu
                                const char *problem)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "state", fc_issuers_state_name(issuers->state));
     fc_json_text(json, "problem", problem);
     fc_json_bool(json, "disputed", disputed);
     fc_json_array(json, "issuers");
     for (uint32_t i = 0; i < issuers->count; i++) {
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_issuer_json(&issuers->items[i], json);
         fc_json_end(json);
     }
@@ -37,7 +37,7 @@ static void print_text(const struct fc_issuers *issuers, const struct fc_ledger 
         puts("there are no trusted issuers, so only mirrors can attest; propose one with fedcat "
              "rules issuer add");
     for (uint32_t i = 0; i < issuers->count; i++) {
-        fc_issuer_print(&issuers->items[i], NULL, "    ", stdout);
+        fc_issuer_print(&issuers->items[i], nullptr, "    ", stdout);
         fc_issuer_warnings(&issuers->items[i], ledger, fc_issuer_print_warning, stdout);
     }
 }
@@ -52,7 +52,7 @@ static enum fc_exit report(struct fc_cli *cli, const struct fc_issuers *issuers,
     bool disputed = false;
     (void)fc_ledger_charter(ledger, &disputed);
     if (cli->json)
-        status = print_json(cli, issuers, disputed, usable ? NULL : error->text);
+        status = print_json(cli, issuers, disputed, usable ? nullptr : error->text);
     else if (usable)
         print_text(issuers, ledger, disputed);
     if (usable)
@@ -66,7 +66,7 @@ static enum fc_exit report(struct fc_cli *cli, const struct fc_issuers *issuers,
 
 enum fc_exit fc_issuers_list(struct fc_cli *cli, struct fc_client *client)
 {
-    struct fc_ledger *ledger = NULL;
+    struct fc_ledger *ledger = nullptr;
     struct fc_issuers issuers;
     struct fc_error error;
     enum fc_exit status = fc_governance_from(cli, client, &ledger);

@@ -41,12 +41,12 @@ void fc_member_rule_check(struct fc_member_rule_edit *edit, char *const *words, 
     const char *const actions[] = {[FC_ISSUER_ADD] = is_mirror ? "add" : "set",
                                    [FC_ISSUER_REMOVE] = "remove",
                                    [FC_ISSUER_LIST] = "list",
-                                   NULL};
+                                   nullptr};
     const char *noun = is_mirror ? "mirror" : "identity";
     struct fc_issuer_edit *common = edit->common;
-    fc_cli_check_subcommand(state, count > 0 ? words[0] : NULL, actions);
+    fc_cli_check_subcommand(state, count > 0 ? words[0] : nullptr, actions);
     common->action = (enum fc_issuer_action)fc_span_index(fc_span_str(words[0]), actions);
-    common->issuer = count > 1 ? words[1] : NULL;
+    common->issuer = count > 1 ? words[1] : nullptr;
     if (common->action == FC_ISSUER_LIST && (count > 1 || common->amend || common->fresh))
         argp_error(state, "expected %s list, without --amend or --fresh", noun);
     if (common->action != FC_ISSUER_LIST && count != 2)
@@ -137,7 +137,7 @@ static enum fc_exit write_identity(struct fc_cli *cli, const struct fc_member_ru
         {FC_IDENTITY_DID, edit->dids, edit->did_count, "did",
          "write a DID without a fragment, such as did:web:wallet.example:acme"}};
     struct fc_member_identity identity = {.participant = *member};
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     enum fc_exit status = FC_EXIT_OK;
     for (size_t i = 0; i < FC_IDENTITY_KINDS && status == FC_EXIT_OK; i++)
         status = add_values(cli, &options[i], &arena, &identity.values[options[i].kind]);

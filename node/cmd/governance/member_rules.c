@@ -23,16 +23,16 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct fc_member_sectio
                                bool disputed)
 {
     struct fc_json *json = fc_json_create();
-    struct fc_buf item = {0};
-    fc_json_object(json, NULL);
+    struct fc_buf item = {};
+    fc_json_object(json, nullptr);
     fc_json_text(json, "state", fc_issuers_state_name(section->state));
-    fc_json_text(json, "problem", has_problem(section) ? section->problem.text : NULL);
+    fc_json_text(json, "problem", has_problem(section) ? section->problem.text : nullptr);
     fc_json_bool(json, "disputed", disputed);
     fc_json_array(json, fc_member_section_name(section->kind));
     for (uint32_t i = 0; i < section->count; i++) {
         fc_buf_clear(&item);
         fc_member_section_write_item(section, i, &item);
-        fc_json_embed(json, NULL, fc_buf_span(&item));
+        fc_json_embed(json, nullptr, fc_buf_span(&item));
     }
     fc_json_end(json);
     fc_json_end(json);
@@ -48,7 +48,7 @@ static void warn_if_revoked(const struct fc_mirror *mirror, const struct fc_ledg
         !member.revocation)
         return;
     const struct fc_span name = member.certificate->certificate.name;
-    struct fc_buf sentence = {0};
+    struct fc_buf sentence = {};
     fc_buf_format(&sentence, "\"%.*s\" is revoked, so its copy does not count", FC_SPAN_ARGS(name));
     fc_issuer_print_warning(stdout, fc_buf_span(&sentence));
     fc_buf_finish(&sentence);
@@ -161,7 +161,7 @@ static enum fc_exit write_list(const struct draft *draft, const struct fc_member
 static uint32_t show_and_count_changes(const struct draft *draft,
                                        const struct fc_member_section *list)
 {
-    FILE *out = draft->cli->json || draft->cli->quiet ? NULL : stderr;
+    FILE *out = draft->cli->json || draft->cli->quiet ? nullptr : stderr;
     return fc_member_section_compare(&draft->in_force, list, draft->ledger, out);
 }
 

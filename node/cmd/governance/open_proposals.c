@@ -44,7 +44,7 @@ static bool warn_if_open(const struct draft *draft, const struct fc_record *reco
 
 static bool warn_of_queued(const struct draft *draft)
 {
-    struct fc_work work = {0};
+    struct fc_work work = {};
     bool warned = false;
     if (fc_work_collect(&draft->cli->home, draft->ledger, 0, &work) == FC_OK)
         for (size_t i = 0; i < work.count && !warned; i++)
@@ -55,7 +55,7 @@ static bool warn_of_queued(const struct draft *draft)
 
 static void warn_of_last_draft(const struct draft *draft, const char *path)
 {
-    struct fc_record_file file = {0};
+    struct fc_record_file file = {};
     if (fc_record_file_read(path, &file) == FC_OK && file.count == 1)
         (void)warn_if_open(draft, &file.records[0]);
     fc_record_file_finish(&file);

@@ -30,7 +30,7 @@ static enum fc_exit refuse(struct fc_cli *cli, enum fc_err err, const struct fc_
 static enum fc_exit load_proposal(struct fc_cli *cli, struct fc_client *client, const char *path,
                                   struct fc_ruleset **out)
 {
-    struct fc_record_file file = {0};
+    struct fc_record_file file = {};
     struct fc_takedown takedown;
     struct fc_error error;
     if (fc_cli_hash(path, &takedown.commitment) != FC_OK) {
@@ -148,11 +148,11 @@ static void keep_first_mistake(void *ctx, const char *text)
  * Only new files are checked, so that rules which are in force still load and can be corrected. */
 static enum fc_err check_spelling(const struct fc_ruleset_file *file, struct fc_error *error)
 {
-    struct fc_error mistake = {0};
-    struct fc_rdf *graph = NULL;
+    struct fc_error mistake = {};
+    struct fc_rdf *graph = nullptr;
     enum fc_err err = fc_rdf_create(&graph);
     if (err == FC_OK)
-        err = fc_ruleset_file_read(file, graph, NULL, error);
+        err = fc_ruleset_file_read(file, graph, nullptr, error);
     if (err == FC_OK)
         err = fc_shape_mistakes_report_misspelt(graph, keep_first_mistake, &mistake);
     fc_rdf_destroy(graph);
@@ -251,7 +251,7 @@ static enum fc_exit compile(struct fc_cli *cli, const struct fc_ruleset_files *f
 static enum fc_exit apply_edit(struct fc_cli *cli, const struct fc_ruleset *base,
                                const struct fc_ruleset_edit *edit, struct fc_ruleset_draft *draft)
 {
-    struct fc_ruleset_files files = {0};
+    struct fc_ruleset_files files = {};
     struct added_file *added = calloc((size_t)edit->path_count + 1, sizeof *added);
     if (!added)
         return fc_cli_fail(cli, FC_E_NOMEM, "the rule set");
@@ -273,13 +273,13 @@ static enum fc_exit apply_edit(struct fc_cli *cli, const struct fc_ruleset *base
 enum fc_exit fc_ruleset_draft_init(struct fc_ruleset_draft *draft, struct fc_cli *cli,
                                    struct fc_client *client, const struct fc_ruleset_edit *edit)
 {
-    struct fc_ruleset *amended = NULL;
+    struct fc_ruleset *amended = nullptr;
     struct fc_error error;
-    *draft = (struct fc_ruleset_draft){0};
+    *draft = (struct fc_ruleset_draft){};
     /* NULL asks for the rule set in force. FC_E_MISSING means that there is none, and FC_E_AGAIN
      * that it has not fully arrived. With --fresh or --amend, the draft does not start from it, so
      * a failure does not matter. */
-    enum fc_err err = fc_client_ruleset(client, NULL, &draft->in_force, &error);
+    enum fc_err err = fc_client_ruleset(client, nullptr, &draft->in_force, &error);
     if (err != FC_OK && err != FC_E_MISSING && !edit->fresh && !edit->amend) {
         fc_cli_warn(cli, "cannot load the rule set in force: %s. To replace all of it, use --fresh",
                     error.text);

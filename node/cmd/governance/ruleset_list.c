@@ -14,7 +14,7 @@
 static void print_text(const struct fc_ruleset_status *status)
 {
     const struct fc_ruleset_files *files = fc_ruleset_files(status->rules);
-    struct fc_buf line = {0};
+    struct fc_buf line = {};
     printf("rule set %" PRIu64 ", %s%s", status->ruling.serial, fc_hex_of(&status->ruling.hash),
            status->ruling.reason.len ? ": " : "");
     fc_terminal_put_unwrapped(stdout, status->ruling.reason);
@@ -42,7 +42,7 @@ static enum fc_exit export_files(struct fc_cli *cli, const struct fc_ruleset_fil
         return fc_cli_fail(cli, fc_file_error(errno), "%s", folder);
     for (uint32_t i = 0; i < files->count && status == FC_EXIT_OK; i++) {
         const struct fc_ruleset_file *file = &files->items[i];
-        char *path = NULL;
+        char *path = nullptr;
         if (asprintf(&path, "%s/%.*s", folder, (int)file->name.len, (const char *)file->name.data) <
             0)
             return fc_cli_fail(cli, FC_E_NOMEM, "%s", folder);
@@ -68,7 +68,7 @@ static enum fc_exit report_ruleset(struct fc_cli *cli, const struct fc_ruleset_s
     enum fc_exit result = FC_EXIT_OK;
     if (cli->json) {
         struct fc_json *json = fc_json_create();
-        fc_ruleset_status_json(json, status, NULL);
+        fc_ruleset_status_json(json, status, nullptr);
         result = fc_cli_print_json(cli, json);
     } else if (status->rules) {
         print_text(status);
@@ -86,7 +86,7 @@ static enum fc_exit report_ruleset(struct fc_cli *cli, const struct fc_ruleset_s
 
 enum fc_exit fc_ruleset_list(struct fc_cli *cli, struct fc_client *client, const char *folder)
 {
-    struct fc_ledger *ledger = NULL;
+    struct fc_ledger *ledger = nullptr;
     struct fc_ruleset_status status = {.err = FC_E_MISSING,
                                        .error = {.text = "the federation has no rule set"}};
     enum fc_exit result = fc_governance_from(cli, client, &ledger);
@@ -96,7 +96,7 @@ enum fc_exit fc_ruleset_list(struct fc_cli *cli, struct fc_client *client, const
     if (folder && status.rules)
         result = export_files(cli, fc_ruleset_files(status.rules), folder);
     if (result == FC_EXIT_OK)
-        result = report_ruleset(cli, &status, folder != NULL);
+        result = report_ruleset(cli, &status, folder != nullptr);
     fc_ruleset_release(status.rules);
     fc_ledger_destroy(ledger);
     return result;

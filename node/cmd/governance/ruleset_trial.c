@@ -198,12 +198,12 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct trial *trial,
                                const struct fc_ruleset_draft *draft)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_ruleset_change_json(json, draft->in_force, draft->rules);
     counts_json(json, trial->counts);
     fc_json_array(json, "participants");
     for (size_t i = 0; i < trial->feed_count; i++) {
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_hash(json, "participant", &trial->feeds[i].participant);
         fc_json_text(json, "name", trial->feeds[i].name);
         counts_json(json, trial->feeds[i].counts);
@@ -212,7 +212,7 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct trial *trial,
     fc_json_end(json);
     fc_json_array(json, "causes");
     for (size_t i = 0; i < trial->cause_count; i++) {
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "text", trial->causes[i].text);
         fc_json_uint(json, "entries", trial->causes[i].entries);
         fc_json_text(json, "example", trial->causes[i].example);

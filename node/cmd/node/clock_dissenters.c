@@ -33,7 +33,7 @@ static void print_dissenter(const struct dissenter *dissenter)
 
 static void add_dissenter(const struct dissenter *dissenter, struct fc_json *json)
 {
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_hash(json, "participant", &dissenter->operator_id);
     fc_json_span(json, "name", dissenter->name);
     fc_json_key(json, "node_key", &dissenter->node_key);
@@ -43,7 +43,7 @@ static void add_dissenter(const struct dissenter *dissenter, struct fc_json *jso
 
 void fc_clock_dissenters_report(struct fc_client *client, struct fc_json *json, const char *member)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     struct fc_unpack in;
     uint32_t count = 0;
     fc_pack_array(&arguments, 0);

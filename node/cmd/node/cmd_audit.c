@@ -106,16 +106,16 @@ static void print_event(struct fc_client *client, const struct fc_json_value *ev
      * client and returns an empty name. */
     struct fc_hash id;
     const struct fc_name_suffix participant_name =
-        fc_client_name(fc_cli_hash(participant, &id) == FC_OK ? client : NULL, &id);
+        fc_client_name(fc_cli_hash(participant, &id) == FC_OK ? client : nullptr, &id);
     printf("%s%s\n", participant_name.text[0] ? "  participant" : "", participant_name.text);
 }
 
 static void print_line(void *ctx, struct fc_span line)
 {
     struct listing *listing = ctx;
-    struct fc_json_value *event = NULL;
+    struct fc_json_value *event = nullptr;
     uint64_t status = 0;
-    bool valid = fc_json_parse(line, &event, NULL) == FC_OK &&
+    bool valid = fc_json_parse(line, &event, nullptr) == FC_OK &&
                  fc_json_get_uint(event, "status", &status) == FC_OK;
     if (!valid)
         listing->damaged++;

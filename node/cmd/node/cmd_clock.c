@@ -11,15 +11,15 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"confirm", 0, NULL, "State that this machine's time is right, and resume unattended signing",
-     FC_FLAG(confirms)},
+    {"confirm", 0, nullptr,
+     "State that this machine's time is right, and resume unattended signing", FC_FLAG(confirms)},
     {0}};
 
 static enum fc_exit print_json(struct fc_cli *cli, struct fc_client *client,
                                const struct fc_signing_report *report)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_time(json, "time", fc_clock_wall_ms());
     fc_json_uint(json, "agreeing", report->agreeing);
     fc_json_uint(json, "disagreeing", report->disagreeing);
@@ -48,7 +48,7 @@ static enum fc_exit show_clock(struct fc_cli *cli, struct fc_client *client, voi
     printf("time        %s\n", fc_date_text(fc_clock_wall_ms(), date));
     printf("operators   %" PRIu32 " agree, %" PRIu32 " disagree\n", report.agreeing,
            report.disagreeing);
-    fc_clock_dissenters_report(client, NULL, NULL);
+    fc_clock_dissenters_report(client, nullptr, nullptr);
     if (report.state == FC_GATE_OPEN)
         puts("signing     runs");
     else
@@ -69,7 +69,7 @@ const struct fc_command fc_command_clock = {
             "second version with a number that it has already used, which forks its feed.",
     .example = "fedcat clock --confirm",
     .options = options,
-    .input = &(struct input){0},
+    .input = &(struct input){},
     .work = show_clock,
     .run = fc_client_run_command,
 };

@@ -15,7 +15,7 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"scheduled", 0, NULL,
+    {"scheduled", 0, nullptr,
      "Like the automatic erasure, keep an old database that fedcat repair or fedcat restore has "
      "recently replaced. Recently means within half the time set by erase_within",
      FC_FLAG(scheduled)},
@@ -30,7 +30,7 @@ static void put_items(struct fc_json *json, const char *key, const struct fc_era
     for (size_t i = 0; i < pass->count; i++) {
         if (pass->items[i].erased != erased)
             continue;
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "path", pass->items[i].path);
         fc_json_text(json, erased ? "action" : "reason", pass->items[i].text);
         fc_json_end(json);
@@ -57,7 +57,7 @@ static void print_items(const struct fc_erasure_pass *pass)
 static bool check_caught_up(const struct fc_erasure_pass *pass)
 {
     struct fc_message_status status;
-    struct fc_ledger *ledger = NULL;
+    struct fc_ledger *ledger = nullptr;
     struct fc_node self;
     char date[FC_DATE_TEXT_BYTES], age[FC_CLOCK_TEXT_BYTES];
     if (fc_client_status(pass->client, &status) != FC_OK)
@@ -99,7 +99,7 @@ static enum fc_exit report(const struct fc_erasure_pass *pass, bool caught_up)
     enum fc_exit status = FC_EXIT_OK;
     if (pass->cli->json) {
         struct fc_json *json = fc_json_create();
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_bool(json, "complete", complete);
         fc_json_bool(json, "caught_up", caught_up);
         fc_json_time(json, "started", pass->now_ms);
@@ -144,7 +144,7 @@ const struct fc_command fc_command_erase = {
             "(24 hours by default).",
     .example = "fedcat erase",
     .options = options,
-    .input = &(struct input){0},
+    .input = &(struct input){},
     .work = erase,
     .run = fc_client_run_command,
 };

@@ -25,9 +25,9 @@ static const struct fc_option options[] = {
      "The default for a new grant is publisher. When you list or revoke grants, the default is "
      "all roles",
      FC_TEXT(role)},
-    {"read", 0, NULL, "With add: also grant the role of reader", FC_FLAG(read)},
-    FC_ARGUMENT(verb, NULL),
-    FC_ARGUMENT(user, NULL),
+    {"read", 0, nullptr, "With add: also grant the role of reader", FC_FLAG(read)},
+    FC_ARGUMENT(verb, nullptr),
+    FC_ARGUMENT(user, nullptr),
     {0}};
 
 /* Whether --role names this role, or is not given. */
@@ -40,9 +40,9 @@ static void check(struct argp_state *state)
 {
     const struct input *input = state->input;
     fc_cli_check_subcommand(state, input->verb,
-                            (const char *const[]){"list", "add", "revoke", NULL});
+                            (const char *const[]){"list", "add", "revoke", nullptr});
     const bool needs_user = strcmp(input->verb, "list") != 0;
-    const bool has_user = input->user != NULL;
+    const bool has_user = input->user != nullptr;
     if (needs_user != has_user)
         argp_error(state, "add and revoke require a user id or token name; list takes no argument");
     if (strcmp(input->verb, "add") == 0 && !input->participant)
@@ -69,12 +69,12 @@ static enum fc_exit print_grant(struct fc_cli *cli, struct fc_client *client,
     }
 
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "user", user);
     fc_json_text(json, "participant", participant);
-    fc_json_text(json, "issuer", grant->issuer[0] ? grant->issuer : NULL);
-    fc_json_text(json, "subject", grant->subject[0] ? grant->subject : NULL);
-    fc_json_text(json, "name", grant->name[0] ? grant->name : NULL);
+    fc_json_text(json, "issuer", grant->issuer[0] ? grant->issuer : nullptr);
+    fc_json_text(json, "subject", grant->subject[0] ? grant->subject : nullptr);
+    fc_json_text(json, "name", grant->name[0] ? grant->name : nullptr);
     fc_json_time(json, "created", grant->created_ms);
     fc_json_text(json, "role", fc_grant_role_names[grant->role]);
     fc_json_end(json);
@@ -88,7 +88,7 @@ static enum fc_exit print_grant(struct fc_cli *cli, struct fc_client *client,
  * prints the error and returns false. */
 static bool find_participant(struct fc_cli *cli, const char *who, struct fc_hash *id)
 {
-    struct fc_client *client = NULL;
+    struct fc_client *client = nullptr;
     if (fc_cli_hash(who, id) == FC_OK)
         return true;
     bool found = fc_client_open(cli, &client) == FC_OK &&
@@ -212,9 +212,9 @@ static enum fc_exit list_grants(struct fc_cli *cli, const struct input *input,
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
-    struct input input = {0};
+    struct input input = {};
     struct fc_hash id;
-    struct fc_grant *grants = NULL;
+    struct fc_grant *grants = nullptr;
     size_t count = 0;
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status != FC_EXIT_OK)
@@ -222,7 +222,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     if (input.participant && !find_participant(cli, input.participant, &id))
         return cli->status;
 
-    const struct fc_hash *participant = input.participant ? &id : NULL;
+    const struct fc_hash *participant = input.participant ? &id : nullptr;
     if (strcmp(input.verb, "add") == 0)
         return add_grant(cli, &input, &id);
     enum fc_err err = fc_grant_list(&cli->home, &grants, &count);

@@ -29,8 +29,8 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"yes", 'y', NULL, "Do not ask for confirmation", FC_FLAG(yes)},
-    {"force", 0, NULL, "Leave even if this cuts off hosted participants or other nodes",
+    {"yes", 'y', nullptr, "Do not ask for confirmation", FC_FLAG(yes)},
+    {"force", 0, nullptr, "Leave even if this cuts off hosted participants or other nodes",
      FC_FLAG(force)},
     {"reason", 0, "TEXT", "Reason for the removal, visible to everyone", FC_TEXT(reason)},
     {"wait", 0, "TIME", "How long to wait for a peer at each step (default: 1m)",
@@ -166,7 +166,7 @@ static enum fc_exit wait_for_peer(struct departure *departure)
  * is an unprotected key in keys/. */
 static enum fc_exit open_feed_key(struct departure *departure, struct fc_keyfile *key)
 {
-    char **names = NULL, *path = NULL;
+    char **names = nullptr, *path = nullptr;
     size_t count = 0;
     if (departure->publisher.own) {
         *key = departure->publisher.key.key;
@@ -181,7 +181,7 @@ static enum fc_exit open_feed_key(struct departure *departure, struct fc_keyfile
             err = fc_home_key_path(home, "feed", names[i], &path);
     }
     if (err == FC_OK)
-        err = path ? fc_keyfile_open(path, fc_span(NULL, 0), key) : FC_E_MISSING;
+        err = path ? fc_keyfile_open(path, fc_span(nullptr, 0), key) : FC_E_MISSING;
     fc_home_names_free(names, count);
     free(path);
     if (err == FC_OK)
@@ -193,7 +193,7 @@ static enum fc_exit open_feed_key(struct departure *departure, struct fc_keyfile
  * nodes. */
 static enum fc_exit retire_selected(struct departure *departure, bool this_node)
 {
-    struct fc_keyfile feed = {0};
+    struct fc_keyfile feed = {};
     enum fc_exit status = open_feed_key(departure, &feed);
     size_t count = fc_ledger_participant_node_count(departure->ledger, &departure->member.id);
     for (size_t i = 0; i < count && status == FC_EXIT_OK; i++) {
@@ -243,10 +243,10 @@ static enum fc_exit write_removal(struct departure *departure, const struct fc_h
         .g = fc_ledger_last_g(departure->ledger, &departure->member.id),
         .mode = FC_REVOKE_REMOVE,
         .reason = fc_span_str(departure->input->reason)};
-    struct fc_buf body = {0}, record = {0};
+    struct fc_buf body = {}, record = {};
     enum fc_err err = fc_revocation_body(&removal, &body);
     if (err == FC_OK)
-        err = fc_record_write(FC_RECORD_REVOCATION, fc_buf_span(&body), NULL, 0, &record);
+        err = fc_record_write(FC_RECORD_REVOCATION, fc_buf_span(&body), nullptr, 0, &record);
     if (err == FC_OK)
         err = fc_output_write(departure->cli, departure->ledger, path, fc_buf_span(&record), 0644);
     fc_buf_finish(&body);
@@ -261,7 +261,7 @@ static enum fc_exit report(const struct departure *departure, const char *path)
 {
     if (departure->cli->json) {
         struct fc_json *json = fc_json_create();
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_hash(json, "participant", &departure->member.id);
         fc_json_uint(json, "sources_paused", departure->paused);
         fc_json_uint(json, "deleted", departure->deleted);
@@ -320,7 +320,7 @@ static enum fc_exit leave_if_member(struct departure *departure)
     char name[32];
     const struct fc_held *revocation = departure->member.revocation;
     if (revocation && revocation->revocation.mode == FC_REVOKE_REMOVE)
-        return report(departure, NULL);
+        return report(departure, nullptr);
     if (revocation) {
         fc_cli_warn(departure->cli,
                     "the feed of %s is frozen and cannot be changed: ask the governors to "

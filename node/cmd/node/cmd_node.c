@@ -27,8 +27,8 @@ static const struct fc_option options[] = {
      FC_TEXTS(endpoints, endpoint_count)},
     {"region", 0, "TEXT", "The added node's location, such as DE or eu-central", FC_TEXT(region)},
     {"as", 0, "NAME", "Sign with keys/feed-NAME.key (default: the node's operator)", FC_TEXT(as)},
-    FC_ARGUMENT(verb, NULL),
-    FC_ARGUMENT(node_key, NULL),
+    FC_ARGUMENT(verb, nullptr),
+    FC_ARGUMENT(node_key, nullptr),
     {0}};
 
 static void check(struct argp_state *state)
@@ -37,8 +37,9 @@ static void check(struct argp_state *state)
     if (!input->verb)
         input->verb = "list";
     bool is_list = strcmp(input->verb, "list") == 0, is_add = strcmp(input->verb, "add") == 0;
-    fc_cli_check_subcommand(state, input->verb, (const char *const[]){"list", "add", "drop", NULL});
-    const bool has_node_key = input->node_key != NULL;
+    fc_cli_check_subcommand(state, input->verb,
+                            (const char *const[]){"list", "add", "drop", nullptr});
+    const bool has_node_key = input->node_key != nullptr;
     if ((is_list && has_node_key) || (!is_list && !has_node_key))
         argp_error(state, "add and drop require a NODE-KEY; list takes no argument");
     if (!is_add && (input->endpoint_count > 0 || input->region))
@@ -81,7 +82,7 @@ static bool find_operator_for_listing(const struct fc_cli *cli, const struct fc_
                                       struct fc_participant *out)
 {
     struct fc_keyfile key;
-    const struct fc_certificate *current_certificate = NULL;
+    const struct fc_certificate *current_certificate = nullptr;
     bool found = !as && fc_home_key_read(&cli->home, "node", "", &key) == FC_OK &&
                  fc_node_operator(&cli->home, ledger, &key.public_key, out) && !out->revocation;
     if (!found && fc_keyfile_read(feed_path, &key) == FC_OK)
@@ -112,11 +113,11 @@ static void list_node(void *ctx, const struct fc_node *node)
         return;
     }
 
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "key", fc_hex_of(&node->key));
     fc_json_array(json, "endpoints");
     for (uint32_t j = 0; j < node->endpoint_count; j++)
-        fc_json_span(json, NULL, node->endpoints[j]);
+        fc_json_span(json, nullptr, node->endpoints[j]);
     fc_json_end(json);
     fc_json_span(json, "region", node->region);
     fc_claimants_json(json, listing->ledger, node);
@@ -128,8 +129,8 @@ static void list_node(void *ctx, const struct fc_node *node)
 static enum fc_exit list_nodes(struct fc_cli *cli, const struct fc_ledger *ledger,
                                const struct fc_participant *owner)
 {
-    struct fc_json *json = cli->json ? fc_json_create() : NULL;
-    fc_json_object(json, NULL);
+    struct fc_json *json = cli->json ? fc_json_create() : nullptr;
+    fc_json_object(json, nullptr);
     fc_json_hash(json, "operator", &owner->id);
     fc_json_uint(json, "nodes_max", owner->certificate->certificate.quota_nodes);
     fc_json_array(json, "nodes");
@@ -154,8 +155,8 @@ static enum fc_exit submit_descriptor(struct fc_cli *cli, struct fc_client *clie
                                       const struct fc_participant *owner,
                                       const struct fc_descriptor *descriptor)
 {
-    struct fc_keyfile key = {0};
-    struct fc_buf record = {0};
+    struct fc_keyfile key = {};
+    struct fc_buf record = {};
     struct fc_hash hash;
     enum fc_exit status = FC_EXIT_OK;
     if (fc_passphrase_open_key(cli, path, &key, &status) != FC_OK)
@@ -206,7 +207,7 @@ static enum fc_exit add_or_drop_node(struct fc_cli *cli, struct fc_client *clien
                                      const struct input *input, const struct fc_ledger *ledger,
                                      const struct fc_participant *owner, const char *path)
 {
-    struct fc_node node = {0};
+    struct fc_node node = {};
     struct fc_descriptor descriptor = {
         .region = fc_span_str(input->region ? input->region : ""),
         .retired = strcmp(input->verb, "drop") == 0,
@@ -262,9 +263,9 @@ static enum fc_exit add_or_drop_node(struct fc_cli *cli, struct fc_client *clien
 static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *ctx)
 {
     const struct input *input = ctx;
-    struct fc_ledger *ledger = NULL;
-    struct fc_participant owner = {0};
-    char *path = NULL;
+    struct fc_ledger *ledger = nullptr;
+    struct fc_participant owner = {};
+    char *path = nullptr;
     if (fc_publisher_key_path(cli, &(struct fc_publisher_options){.as = input->as}, &path) != FC_OK)
         return cli->status;
     enum fc_exit status = fc_governance_from(cli, client, &ledger);
@@ -294,7 +295,7 @@ const struct fc_command fc_command_node = {
     .example = "fedcat node add 5c1f... --endpoint tcp://second.nimbus.example:7400",
     .options = options,
     .check = check,
-    .input = &(struct input){0},
+    .input = &(struct input){},
     .work = run,
     .run = fc_client_run_command,
 };

@@ -16,7 +16,7 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct fc_ledger *ledge
                                const struct fc_node *node)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_key(json, "key", &node->key);
     fc_json_hash(json, "participant", &node->participant);
     fc_json_span(json, "name", fc_record_name(ledger, &node->participant));
@@ -70,9 +70,10 @@ static void print_table(struct fc_client *client, const struct fc_ledger *ledger
 {
     struct fc_message_status status;
     struct fc_unpack in;
-    struct fc_span peers = {0};
+    struct fc_span peers = {};
     const bool has_status = fc_client_status(client, &status) == FC_OK;
-    if (has_status && status.running && fc_client_call(client, FC_VERB_PEERS, NULL, &in) == FC_OK)
+    if (has_status && status.running &&
+        fc_client_call(client, FC_VERB_PEERS, nullptr, &in) == FC_OK)
         peers = fc_unpack_any(&in);
     printf("%-12s  %-*s  %-*s  %-11s  %-10s  %s\n", "NODE", NAME_COLUMNS, "OPERATOR",
            COUNTRY_COLUMNS, "COUNTRY", "LINK", "RELEASE", "PRIVACY");
@@ -103,7 +104,7 @@ static enum fc_exit print_lines(struct fc_cli *cli, const struct fc_ledger *ledg
 
 static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *ctx)
 {
-    struct fc_ledger *ledger = NULL;
+    struct fc_ledger *ledger = nullptr;
     enum fc_exit status = fc_ledger_load_from(cli, client, FC_LEDGER_NODES, &ledger);
     (void)ctx;
     if (status == FC_EXIT_OK && !cli->json && isatty(STDOUT_FILENO))

@@ -14,7 +14,7 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    FC_ARGUMENT(verb, NULL), FC_ARGUMENT(name, NULL), FC_ARGUMENT(file, NULL), {0}};
+    FC_ARGUMENT(verb, nullptr), FC_ARGUMENT(name, nullptr), FC_ARGUMENT(file, nullptr), {0}};
 
 static bool is_verb(const struct input *input, const char *verb)
 {
@@ -24,11 +24,12 @@ static bool is_verb(const struct input *input, const char *verb)
 static void check(struct argp_state *state)
 {
     const struct input *input = state->input;
-    fc_cli_check_subcommand(state, input->verb,
-                            (const char *const[]){"key", "new", "allow", "list", "remove", NULL});
+    fc_cli_check_subcommand(
+        state, input->verb,
+        (const char *const[]){"key", "new", "allow", "list", "remove", nullptr});
     const bool needs_name = !is_verb(input, "key") && !is_verb(input, "list");
     const bool needs_file = is_verb(input, "allow");
-    if (needs_name != (input->name != NULL) || needs_file != (input->file != NULL))
+    if (needs_name != (input->name != nullptr) || needs_file != (input->file != nullptr))
         argp_error(state, "expected key, new FILE, allow NAME FILE, list or remove NAME");
     if ((is_verb(input, "allow") || is_verb(input, "remove")) && !fc_home_name_fits(input->name))
         argp_error(state, "a subscriber's name has up to %d letters, digits, '-', '_' and '.'",
@@ -46,7 +47,7 @@ static enum fc_exit refuse(const struct fc_cli *cli, enum fc_exit status, const 
 static enum fc_exit print_json(struct fc_cli *cli, const char *name, const struct fc_curve_key *key)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     if (name)
         fc_json_text(json, "name", name);
     fc_json_text(json, "public_key", key->text);
@@ -69,8 +70,8 @@ static enum fc_exit run_key(struct fc_cli *cli)
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/" FC_CURVE_NODE_FILE, cli->home.path);
     if (cli->json)
-        return print_json(cli, NULL, &pair.public_key);
-    err = fc_curve_write("-", &pair.public_key, NULL);
+        return print_json(cli, nullptr, &pair.public_key);
+    err = fc_curve_write("-", &pair.public_key, nullptr);
     if (err == FC_OK)
         return FC_EXIT_OK;
     return fc_cli_fail(cli, err, "cannot write the output");
@@ -87,7 +88,7 @@ static enum fc_exit run_new(struct fc_cli *cli, const char *path)
         err = fc_curve_write(secret_path, &pair.public_key, &pair.secret_key);
     const bool has_secret = err == FC_OK;
     if (has_secret)
-        err = fc_curve_write(path, &pair.public_key, NULL);
+        err = fc_curve_write(path, &pair.public_key, nullptr);
     fc_wipe(&pair.secret_key, sizeof pair.secret_key);
 
     const char *failed_path = has_secret ? path : secret_path;
@@ -97,7 +98,7 @@ static enum fc_exit run_new(struct fc_cli *cli, const char *path)
     else if (err != FC_OK)
         status = fc_cli_fail(cli, err, "%s", failed_path);
     else if (cli->json)
-        status = print_json(cli, NULL, &pair.public_key);
+        status = print_json(cli, nullptr, &pair.public_key);
     else
         fc_cli_note(cli, "keep %s secret, and give %s to the node's operator", secret_path, path);
     if (err != FC_OK && has_secret)
@@ -184,7 +185,7 @@ static enum fc_exit run_remove(struct fc_cli *cli, const char *name)
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
-    struct input input = {0};
+    struct input input = {};
     const enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status != FC_EXIT_OK)
         return status;

@@ -17,7 +17,7 @@ static const struct fc_option options[] = {
      FC_TEXT(federation)},
     {"token-file", 0, "FILE", "Read a private node with the token in this file",
      FC_TEXT(token_file)},
-    FC_ARGUMENT(url, NULL),
+    FC_ARGUMENT(url, nullptr),
     {0}};
 
 /* Two charters with the same predecessor are rivals, and a ledger that holds both is disputed. This
@@ -46,8 +46,8 @@ static enum fc_exit download(struct fc_cli *cli, const struct input *input,
                              struct fc_ledger **ledger)
 {
     const char *url = input->url;
-    struct fc_member_client *member = NULL;
-    struct fc_record_file file = {0};
+    struct fc_member_client *member = nullptr;
+    struct fc_record_file file = {};
     struct fc_hash charter = {{0}};
     enum fc_exit status = fc_member_open(cli, url, &member);
     if (status == FC_EXIT_OK)
@@ -83,15 +83,15 @@ static enum fc_exit check_may_overwrite(struct fc_cli *cli, const char *path,
                                         const struct fc_ledger *ledger)
 {
     struct fc_record_file file;
-    struct fc_ledger *old_ledger = NULL;
-    const char *problem = NULL;
+    struct fc_ledger *old_ledger = nullptr;
+    const char *problem = nullptr;
     if (strcmp(path, "-") == 0 || !fc_governance_is_file(path) || strncmp(path, "/dev/", 5) == 0 ||
         fc_record_file_read(path, &file) != FC_OK)
         return FC_EXIT_OK;
 
     const struct fc_held *old_charter = fc_governance_load(&file, &old_ledger) == FC_OK
-                                            ? fc_ledger_charter(old_ledger, NULL)
-                                            : NULL;
+                                            ? fc_ledger_charter(old_ledger, nullptr)
+                                            : nullptr;
     if (old_charter &&
         !fc_ledger_find(ledger, &fc_ledger_charter_version(old_ledger, 1)->record.hash))
         problem = "is of another federation";
@@ -104,7 +104,8 @@ static enum fc_exit check_may_overwrite(struct fc_cli *cli, const char *path,
          i++) {
         struct fc_participant old_member, new_member;
         fc_ledger_participant_at(old_ledger, i, &old_member);
-        if (!fc_hash_eq(&old_charter->record.hash, &fc_ledger_charter(ledger, NULL)->record.hash))
+        if (!fc_hash_eq(&old_charter->record.hash,
+                        &fc_ledger_charter(ledger, nullptr)->record.hash))
             break; /* a new charter may have dropped records */
         /* `g` rises with each certificate that the governors issue to a participant. The new ledger
          * is behind if it lacks the participant, has an older certificate, or has the same one
@@ -170,7 +171,7 @@ static enum fc_err write_records(const struct fc_cli *cli, const struct fc_ledge
 {
     const struct fc_held **list = calloc(fc_ledger_record_count(ledger) + 1, sizeof(void *));
     const struct fc_held *checkpoint = fc_records_newest_checkpoint(ledger);
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     bool disputed = false;
     if (!list)
         return FC_E_NOMEM;
@@ -198,12 +199,12 @@ static enum fc_exit report(struct fc_cli *cli, const char *path, const struct fc
                            size_t count)
 {
     const struct fc_hash *federation = &fc_ledger_charter_version(ledger, 1)->record.hash;
-    uint64_t version = fc_ledger_charter(ledger, NULL)->charter.version;
+    uint64_t version = fc_ledger_charter(ledger, nullptr)->charter.version;
     if (strcmp(path, "-") == 0)
         return FC_EXIT_OK;
     if (cli->json) {
         struct fc_json *json = fc_json_create();
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "file", path);
         fc_json_hash(json, "federation", federation);
         fc_json_uint(json, "charter_version", version);
@@ -242,7 +243,7 @@ static enum fc_exit save(struct fc_cli *cli, const struct input *input,
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {.out = "records.fcr"};
-    struct fc_ledger *ledger = NULL;
+    struct fc_ledger *ledger = nullptr;
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status != FC_EXIT_OK)
         return status;
@@ -250,7 +251,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     if (input.url)
         status = download(cli, &input, &ledger);
     else
-        status = fc_governance_open(cli, NULL, &ledger);
+        status = fc_governance_open(cli, nullptr, &ledger);
     if (status == FC_EXIT_OK)
         status = save(cli, &input, ledger);
     fc_ledger_destroy(ledger);

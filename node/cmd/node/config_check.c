@@ -77,7 +77,7 @@ static enum fc_err check_tls(struct check *check, struct fc_error *error)
 static enum fc_err check_policy(struct check *check, struct fc_error *error)
 {
     const char *path = check->config->http.dsp_default_policy;
-    struct fc_buf policy = {0};
+    struct fc_buf policy = {};
     enum fc_err err = FC_OK;
     if (path[0])
         err = fc_dsp_policy_load(path, &policy, error);
@@ -87,7 +87,7 @@ static enum fc_err check_policy(struct check *check, struct fc_error *error)
 
 static enum fc_err check_logo(struct check *check, struct fc_error *error)
 {
-    struct fc_logo logo = {0};
+    struct fc_logo logo = {};
     const enum fc_err err =
         fc_logo_load(&check->cli->home, check->config->http.site.logo, &logo, error);
     fc_buf_finish(&logo.bytes);
@@ -96,7 +96,7 @@ static enum fc_err check_logo(struct check *check, struct fc_error *error)
 
 static enum fc_err check_roots(struct check *check, struct fc_error *error)
 {
-    struct fc_roots *roots = NULL;
+    struct fc_roots *roots = nullptr;
     const enum fc_err err = fc_roots_load(check->config->credential_roots, &roots, error);
     fc_roots_destroy(roots);
     return err;
@@ -104,9 +104,9 @@ static enum fc_err check_roots(struct check *check, struct fc_error *error)
 
 static enum fc_err check_client_secret(struct check *check, struct fc_error *error)
 {
-    struct fc_oidc *oidc = NULL;
+    struct fc_oidc *oidc = nullptr;
     const enum fc_err err =
-        fc_oidc_create(&check->config->http.sign_in.oidc, &check->cli->home, NULL, &oidc, error);
+        fc_oidc_create(&check->config->http.sign_in.oidc, &check->cli->home, nullptr, &oidc, error);
     fc_oidc_destroy(oidc);
     return err;
 }
@@ -145,7 +145,7 @@ static void check_files(struct check *check)
         check_tls,           check_policy,        check_logo,    check_roots,
         check_client_secret, check_contexts_size, check_thesauri};
     for (size_t i = 0; i < sizeof checks / sizeof checks[0]; i++) {
-        struct fc_error error = {0};
+        struct fc_error error = {};
         const enum fc_err err = checks[i](check, &error);
         if (err != FC_OK)
             report_problem(check, err, error.text);
@@ -167,7 +167,7 @@ static void check_bootstrap_file(struct check *check)
 
 static void warn_if_unreadable(const struct check *check, const char *user, const char *name)
 {
-    char *path = name && name[0] ? fc_home_resolve(&check->cli->home, name) : NULL;
+    char *path = name && name[0] ? fc_home_resolve(&check->cli->home, name) : nullptr;
     if (path && access(path, R_OK) != 0)
         fc_cli_warn(check->cli, "the user %s, who owns the node's home, cannot read %s", user,
                     name);
@@ -185,7 +185,7 @@ static void check_as_owner(const struct check *check)
     const struct passwd *owner = getpwuid(home.st_uid);
     const pid_t child = owner ? fork() : -1;
     if (child > 0)
-        (void)waitpid(child, NULL, 0);
+        (void)waitpid(child, nullptr, 0);
     if (child != 0)
         return;
 
@@ -218,7 +218,8 @@ static void fetch_node_ports(struct check *check)
         return;
     struct fc_client *client = fc_client_try(check->cli);
     struct fc_unpack in;
-    check->are_ports_unknown = !client || fc_client_call(client, FC_VERB_PORTS, NULL, &in) != FC_OK;
+    check->are_ports_unknown =
+        !client || fc_client_call(client, FC_VERB_PORTS, nullptr, &in) != FC_OK;
     if (!check->are_ports_unknown) {
         fc_unpack_array(&in, 1, 1);
         fc_buf_put(&check->ports, fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX));
@@ -231,7 +232,7 @@ static void fetch_node_ports(struct check *check)
 static bool claim_port(struct check *check, const char *address)
 {
     const char *colon = strrchr(address, ':');
-    const uint16_t port = htons((uint16_t)strtoul(colon ? colon + 1 : address, NULL, 10));
+    const uint16_t port = htons((uint16_t)strtoul(colon ? colon + 1 : address, nullptr, 10));
     for (size_t at = 0; at + 2 <= check->ports.len; at += 2) {
         if (memcmp(check->ports.data + at, &port, 2) == 0) {
             memset(check->ports.data + at, 0, 2);
@@ -244,7 +245,7 @@ static bool claim_port(struct check *check, const char *address)
 /* Tests an address by listening on it. FC_E_LOCKED means that the port is in use. */
 static void check_address(struct check *check, const char *setting, const char *address)
 {
-    struct fc_error error = {0};
+    struct fc_error error = {};
     int fd = -1;
     const enum fc_err err = fc_http_listen_at(address, &fd, &error);
     if (err == FC_OK) {

@@ -7,7 +7,7 @@
 
 static uint32_t count_keys_here(const struct fc_home *home, const struct fc_charter *charter)
 {
-    struct fc_key_set keys = {0};
+    struct fc_key_set keys = {};
     uint32_t count = 0;
     if (fc_key_set_load(home, FC_KEY_GOVERNOR, &keys) == FC_OK) {
         for (uint32_t i = 0; i < charter->governor_count; i++) {
@@ -24,13 +24,13 @@ static uint32_t count_keys_here(const struct fc_home *home, const struct fc_char
 void fc_control_report_fetch(struct fc_client *client, const struct fc_home *home,
                              struct fc_control_report *out)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     struct fc_record record;
     struct fc_charter charter;
-    *out = (struct fc_control_report){0};
-    enum fc_err err = fc_client_charter(client, FC_CHARTER_LATEST, &bytes, NULL);
+    *out = (struct fc_control_report){};
+    enum fc_err err = fc_client_charter(client, FC_CHARTER_LATEST, &bytes, nullptr);
     if (err == FC_E_MISSING)
-        err = fc_client_charter(client, 0, &bytes, NULL);
+        err = fc_client_charter(client, 0, &bytes, nullptr);
     if (err == FC_OK && fc_record_parse(fc_buf_span(&bytes), &record) == FC_OK &&
         fc_charter_parse(&record, &charter) == FC_OK) {
         fc_control_sentence(&charter, fc_words_choose("en"), out->sentence);
@@ -51,7 +51,7 @@ static const char *powers_here(const struct fc_control_report *report)
         return "decide";
     if (report->can_replace)
         return "replace the governors";
-    return NULL;
+    return nullptr;
 }
 
 void fc_control_report_print(const struct fc_control_report *report, uint64_t version_in_force)

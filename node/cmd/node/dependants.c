@@ -9,7 +9,7 @@
 static bool warn_hosted(struct fc_cli *cli, const struct fc_ledger *ledger,
                         const struct fc_hash *leaver)
 {
-    char **names = NULL;
+    char **names = nullptr;
     size_t count = 0;
     bool found = false;
     if (fc_home_keys(&cli->home, "feed", &names, &count) != FC_OK) {
@@ -35,8 +35,8 @@ static bool warn_hosted(struct fc_cli *cli, const struct fc_ledger *ledger,
 
 static void warn_governors(struct fc_cli *cli, const struct fc_ledger *ledger)
 {
-    const struct fc_held *charter = fc_ledger_charter(ledger, NULL);
-    char **names = NULL;
+    const struct fc_held *charter = fc_ledger_charter(ledger, nullptr);
+    char **names = nullptr;
     size_t count = 0;
     if (!charter || fc_home_keys(&cli->home, "governor", &names, &count) != FC_OK)
         return;

@@ -29,7 +29,7 @@ enum fc_err fc_descriptor_sign(const struct fc_ledger *ledger,
                                const struct fc_sign_key *key, struct fc_buf *records)
 {
     struct fc_descriptor full = *descriptor;
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     full.federation = certificate->federation;
     full.participant = certificate->participant;
     if (!full.time_ms)

@@ -22,7 +22,7 @@ static enum fc_err select_peer(const struct fc_peer_wait *wait, uint32_t turn, u
                                struct fc_key *key)
 {
     struct fc_unpack in;
-    enum fc_err err = fc_client_call(wait->client, FC_VERB_PEERS, NULL, &in);
+    enum fc_err err = fc_client_call(wait->client, FC_VERB_PEERS, nullptr, &in);
     uint32_t listed = err == FC_OK ? fc_unpack_array(&in, 0, UINT32_MAX) : 0;
     *count = 0;
     for (uint32_t i = 0; i < listed && in.err == FC_OK; i++) {
@@ -55,10 +55,10 @@ enum fc_err fc_peer_wait_connection(const struct fc_peer_wait *wait, bool connec
  * error. */
 static enum fc_err start_comparison(const struct fc_peer_wait *wait, const struct fc_key *key)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     fc_pack_array(&arguments, 1);
     fc_pack_bin(&arguments, fc_span(key->b, sizeof key->b));
-    enum fc_err err = fc_client_call(wait->client, FC_VERB_COMPARE, &arguments, NULL);
+    enum fc_err err = fc_client_call(wait->client, FC_VERB_COMPARE, &arguments, nullptr);
     return err == FC_E_MISSING ? FC_OK : err;
 }
 

@@ -33,7 +33,7 @@ void fc_status_bootstrap_fetch(struct fc_client *client, struct fc_status_bootst
 {
     struct fc_unpack in;
     *out = (struct fc_status_bootstrap){.retired = is_retired(client)};
-    if (fc_client_call(client, FC_VERB_BOOTSTRAP_REPORT, NULL, &in) != FC_OK)
+    if (fc_client_call(client, FC_VERB_BOOTSTRAP_REPORT, nullptr, &in) != FC_OK)
         return;
     /* The reply is [JSON report, revocation], where the latter is nil or [participant, mode,
      * reason]. */
@@ -53,7 +53,7 @@ void fc_status_bootstrap_finish(struct fc_status_bootstrap *bootstrap)
 {
     fc_buf_finish(&bootstrap->report);
     fc_buf_finish(&bootstrap->reason);
-    *bootstrap = (struct fc_status_bootstrap){0};
+    *bootstrap = (struct fc_status_bootstrap){};
 }
 
 void fc_status_revocation_print(const struct fc_status_bootstrap *bootstrap)
@@ -122,8 +122,8 @@ static void print_peers(const struct fc_json_value *peers)
 
 bool fc_status_bootstrap_print(struct fc_span report)
 {
-    struct fc_json_value *root = NULL;
-    if (report.len == 0 || fc_json_parse(report, &root, NULL) != FC_OK)
+    struct fc_json_value *root = nullptr;
+    if (report.len == 0 || fc_json_parse(report, &root, nullptr) != FC_OK)
         return false;
     const char *problem = text_of(root, "problem");
     const struct fc_json_value *seeds = fc_json_get(root, "seeds");

@@ -14,16 +14,16 @@ enum { INDENT = 14 };
 static struct fc_span fetch_conditions(struct fc_client *client)
 {
     struct fc_unpack in;
-    if (fc_client_call(client, FC_VERB_CONDITIONS, NULL, &in) != FC_OK)
-        return (struct fc_span){0};
+    if (fc_client_call(client, FC_VERB_CONDITIONS, nullptr, &in) != FC_OK)
+        return (struct fc_span){};
     fc_unpack_array(&in, 1, 1);
     return fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX);
 }
 
 struct fc_json_value *fc_status_conditions_fetch(struct fc_client *client)
 {
-    struct fc_json_value *list = NULL;
-    return fc_json_parse(fetch_conditions(client), &list, NULL) == FC_OK ? list : NULL;
+    struct fc_json_value *list = nullptr;
+    return fc_json_parse(fetch_conditions(client), &list, nullptr) == FC_OK ? list : nullptr;
 }
 
 void fc_status_conditions_json(const struct fc_cli *cli, struct fc_client *client,

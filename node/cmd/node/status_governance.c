@@ -9,8 +9,8 @@
 static struct fc_span fetch_report(struct fc_client *client)
 {
     struct fc_unpack in;
-    if (fc_client_call(client, FC_VERB_GOVERNANCE, NULL, &in) != FC_OK)
-        return (struct fc_span){0};
+    if (fc_client_call(client, FC_VERB_GOVERNANCE, nullptr, &in) != FC_OK)
+        return (struct fc_span){};
     fc_unpack_array(&in, 1, 1);
     return fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX);
 }
@@ -47,8 +47,8 @@ static void print_settlement(const struct fc_json_value *report, uint64_t versio
 
 void fc_status_governance_print(struct fc_client *client, uint64_t version)
 {
-    struct fc_json_value *report = NULL;
-    if (fc_json_parse(fetch_report(client), &report, NULL) != FC_OK)
+    struct fc_json_value *report = nullptr;
+    if (fc_json_parse(fetch_report(client), &report, nullptr) != FC_OK)
         return;
     print_settlement(report, version);
     const struct fc_json_value *warnings = fc_json_get(report, "warnings");

@@ -13,10 +13,10 @@
  * empty. */
 static void fetch_alerts(struct fc_client *client, struct fc_label_alerts *alerts)
 {
-    struct fc_span remaining = {0};
+    struct fc_span remaining = {};
     uint64_t position = 0;
     do {
-        struct fc_buf arguments = {0};
+        struct fc_buf arguments = {};
         struct fc_unpack in;
         fc_pack_array(&arguments, 2);
         fc_pack_bin(&arguments, remaining);

@@ -7,9 +7,9 @@ static const struct {
     const char *name, *text;
 } reachability[] = {
     [FC_REACHABLE_UNKNOWN] = {"unknown", "unknown: no peer has dialled this node lately"},
-    [FC_REACHABLE_YES] = {"yes", NULL},
+    [FC_REACHABLE_YES] = {"yes", nullptr},
     [FC_REACHABLE_NO] = {"no", "no: other nodes run, but none has connected for an hour"},
-    [FC_REACHABLE_NO_ADDRESS] = {"no address", NULL},
+    [FC_REACHABLE_NO_ADDRESS] = {"no address", nullptr},
 };
 
 static bool fetch_report(struct fc_client *client, struct fc_signing_report *report)
@@ -37,7 +37,7 @@ void fc_status_signing_print(struct fc_client *client)
         return;
     if (report.state != FC_GATE_OPEN)
         printf("signing     only on request: %s\n", report.reason);
-    fc_clock_dissenters_report(client, NULL, NULL);
+    fc_clock_dissenters_report(client, nullptr, nullptr);
     if (reachability[report.reachable].text)
         printf("reachable   %s\n", reachability[report.reachable].text);
 }

@@ -7,7 +7,7 @@
 
 void fc_status_sources_report(const struct fc_home *home, struct fc_json *json)
 {
-    struct fc_source *sources = NULL;
+    struct fc_source *sources = nullptr;
     size_t count = 0;
     if (fc_source_list(home, &sources, &count) != FC_OK)
         count = 0;
@@ -19,7 +19,7 @@ void fc_status_sources_report(const struct fc_home *home, struct fc_json *json)
             continue;
         if (!json)
             printf("%-12s%s is %s\n", "source", sources[i].name, text);
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "name", sources[i].name);
         fc_json_text(json, "reason", sources[i].restored.pause_reason);
         fc_json_end(json);

@@ -29,7 +29,7 @@ static enum fc_err read_jwk(void *ctx, const struct fc_json_view *jwk)
 {
     struct key_reader *reader = ctx;
     const struct fc_json_view *x = fc_json_view_get(jwk, "x");
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     const bool is_ed25519 = fc_json_view_is(fc_json_view_get(jwk, "crv"), "Ed25519") && x &&
                             fc_base64url_decode(x->text, &bytes) == FC_OK &&
                             bytes.len == sizeof reader->key->b;
@@ -48,7 +48,7 @@ static enum fc_err read_jwk(void *ctx, const struct fc_json_view *jwk)
  * passes each key to read_jwk as a JWK. */
 static enum fc_err parse_public_file(struct fc_span file, struct key_reader *reader)
 {
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     if (file.len == sizeof der_prefix + sizeof reader->key->b &&
         memcmp(file.data, der_prefix, sizeof der_prefix) == 0) {
         memcpy(reader->key->b, file.data + sizeof der_prefix, sizeof reader->key->b);
@@ -65,7 +65,7 @@ static enum fc_err parse_public_file(struct fc_span file, struct key_reader *rea
 static enum fc_exit read_public_key(struct fc_cli *cli, const char *given, struct fc_key *out)
 {
     struct key_reader reader = {.key = out};
-    struct fc_buf file = {0};
+    struct fc_buf file = {};
     const size_t prefix_len = strlen(point_prefix);
     const bool is_point =
         strlen(given) == prefix_len + KEY_DIGITS && strncmp(given, point_prefix, prefix_len) == 0;
@@ -89,12 +89,12 @@ static enum fc_exit read_public_key(struct fc_cli *cli, const char *given, struc
  * for the PATH search. The caller frees the result, which is NULL on failure. */
 static char *program_path(const char *word)
 {
-    char *path = NULL;
+    char *path = nullptr;
     if (word[0] == '/' || !strchr(word, '/'))
         return strdup(word);
-    char *directory = getcwd(NULL, 0);
+    char *directory = getcwd(nullptr, 0);
     if (!directory || asprintf(&path, "%s/%s", directory, word) < 0)
-        path = NULL;
+        path = nullptr;
     free(directory);
     return path;
 }
@@ -102,7 +102,7 @@ static char *program_path(const char *word)
 static enum fc_exit make_command(struct fc_cli *cli, const struct fc_token_key_options *options,
                                  struct fc_sign_command *out)
 {
-    struct fc_buf line = {0};
+    struct fc_buf line = {};
     char *program = program_path(options->words[0]);
     *out = (struct fc_sign_command){.timeout_seconds = (options->timeout_ms + 999) / 1000};
     if (out->timeout_seconds == 0)

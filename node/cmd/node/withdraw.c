@@ -19,10 +19,10 @@ enum { POLL_MS = 200, DELETES_PER_DELTA = 512 /* with the longest keys, these fi
 static bool publishes_to(struct fc_cli *cli, const struct fc_publisher *publisher,
                          const struct fc_source *source)
 {
-    const struct fc_publisher_options as = {.as = source->as[0] ? source->as : NULL};
+    const struct fc_publisher_options as = {.as = source->as[0] ? source->as : nullptr};
     struct fc_keyfile key;
     struct fc_hash id;
-    char *path = NULL;
+    char *path = nullptr;
     bool has_key_file =
         fc_publisher_key_path(cli, &as, &path) == FC_OK && fc_keyfile_read(path, &key) == FC_OK;
     free(path);
@@ -52,7 +52,7 @@ static bool wait_until_idle(const struct fc_home *home, const char *name, uint64
 enum fc_exit fc_withdraw_sources(struct fc_cli *cli, const struct fc_publisher *publisher,
                                  uint64_t timeout_ms, uint64_t *paused)
 {
-    struct fc_source *sources = NULL;
+    struct fc_source *sources = nullptr;
     size_t count = 0;
     enum fc_err err = fc_source_list(&cli->home, &sources, &count);
     enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "sources");
@@ -151,7 +151,7 @@ static enum fc_err delete_keys(struct fc_publisher *publisher, const struct key_
 enum fc_exit fc_withdraw_entries(struct fc_cli *cli, struct fc_publisher *publisher,
                                  uint64_t *deleted)
 {
-    struct key_list keys = {0};
+    struct key_list keys = {};
     /* This also allows deleting the entries that hold groups and the reading key. */
     publisher->forces = true;
     enum fc_err err = list_entries(publisher, collect_key, &keys);
@@ -169,7 +169,7 @@ enum fc_exit fc_withdraw_node(struct fc_cli *cli, const struct fc_publisher *pub
 {
     const struct fc_descriptor descriptor = {
         .node_key = node->key, .region = fc_span_str(""), .retired = true};
-    struct fc_buf record = {0};
+    struct fc_buf record = {};
     struct fc_hash hash;
     enum fc_err err = fc_descriptor_sign(ledger, certificate, &descriptor, &feed->sign, &record);
     if (err == FC_OK)

@@ -52,7 +52,7 @@ static const struct fc_option options[] = {
      "Sign with this key: a file, or a name in keys/ (may be repeated; default: the governor key "
      "in keys/)",
      FC_TEXTS(common.keys, common.key_count)},
-    {"yes", 'y', NULL,
+    {"yes", 'y', nullptr,
      "Sign what is in FILE, or without FILE all that is pending, and do not ask. Items that need "
      "a closer look, such as readmissions, possible duplicates and declined items, are skipped",
      FC_FLAG(yes)},
@@ -87,7 +87,7 @@ static const struct fc_option options[] = {
      "see the records that need more signatures (may be repeated, or list several URLs)",
      FC_TEXTS(send_urls, send_count)},
     FC_ADMISSION_OPTIONS,
-    FC_ARGUMENTS(paths, path_count, NULL),
+    FC_ARGUMENTS(paths, path_count, nullptr),
     {0}};
 
 static void check(struct argp_state *state)
@@ -199,11 +199,11 @@ static bool choose_numbers(const struct fc_cli *cli, const struct fc_ledger *led
     for (size_t i = 0; i < review->count; i++)
         review->items[i].chosen = false;
     if (strcmp(text, "all") == 0)
-        choose_all(cli, ledger, (struct scope){0}, review);
+        choose_all(cli, ledger, (struct scope){}, review);
     if (strcmp(text, "all") == 0 || strcmp(text, "none") == 0)
         return true;
     while (*text) {
-        char *end = NULL;
+        char *end = nullptr;
         unsigned long number = strtoul(text, &end, 10);
         /* The last `part_count` items are not listed, so they have no number (see
          * review_parts.c). */
@@ -219,12 +219,12 @@ static enum fc_exit prompt_for_choice(struct fc_cli *cli, const struct fc_ledger
                                       struct fc_review *review)
 {
     static const struct fc_question which = {
-        "--yes", "\nSign which? all, none, or numbers such as 1 3", "none", NULL};
+        "--yes", "\nSign which? all, none, or numbers such as 1 3", "none", nullptr};
     struct fc_ask ask;
     fc_ask_begin(&ask, cli);
     bool understood = !ask.terminal;
     while (!understood && ask.status == FC_EXIT_OK) {
-        const char *text = NULL;
+        const char *text = nullptr;
         fc_ask_text(&ask, &which, &text);
         understood = text && choose_numbers(cli, ledger, review, text);
     }
@@ -255,7 +255,7 @@ static bool skip_unloadable(const struct fc_cli *cli, struct fc_review *review)
 static enum fc_exit sign_item(struct fc_cli *cli, const struct fc_signing *signing,
                               struct fc_review_item *item)
 {
-    struct fc_buf record = {0};
+    struct fc_buf record = {};
     struct fc_record parsed;
     enum fc_exit status = fc_signing_add(cli, signing, &item->parsed, &record);
     enum fc_err err = FC_OK;
@@ -329,7 +329,7 @@ static enum fc_exit save_and_submit(struct fc_cli *cli, const struct input *inpu
     /* `true` includes the complete records. With --records, the file's old contents are not part of
      * the review, so the ledger is passed to have them backed up. */
     if (status == FC_EXIT_OK)
-        status = fc_outcome_save(cli, path, true, input->common.records ? ledger : NULL, review,
+        status = fc_outcome_save(cli, path, true, input->common.records ? ledger : nullptr, review,
                                  &first_written);
     records_in_file = first_written;
     if (status == FC_EXIT_OK && !input->common.records)
@@ -338,7 +338,7 @@ static enum fc_exit save_and_submit(struct fc_cli *cli, const struct input *inpu
         /* Remove the handled items from HOME/applications. Then rewrite the file without the
          * complete records, or delete it if nothing is left. */
         fc_outcome_remove_handled(cli, review);
-        status = fc_outcome_save(cli, path, false, NULL, review, &records_in_file);
+        status = fc_outcome_save(cli, path, false, nullptr, review, &records_in_file);
         if (status == FC_EXIT_OK && records_in_file == 0 && first_written > 0)
             unlink(path);
         fc_contacts_prune(&cli->home, ledger);
@@ -357,7 +357,7 @@ static enum fc_exit save_and_submit(struct fc_cli *cli, const struct input *inpu
     if (status != FC_EXIT_OK)
         return status;
     if (cli->json)
-        return fc_review_print_json(cli, review, ledger, records_in_file > 0 ? path : NULL);
+        return fc_review_print_json(cli, review, ledger, records_in_file > 0 ? path : nullptr);
     if (records_in_file == 0 || input->send_count > 0)
         return status;
     if (input->common.records)
@@ -434,7 +434,7 @@ static enum fc_exit choose(struct fc_cli *cli, const struct input *input,
         return choose_hash(cli, input->hash, review);
     if (input->only_count > 0)
         return choose_ids(cli, input, review);
-    const struct scope scope = {input->continuing != NULL, input->has_files};
+    const struct scope scope = {input->continuing != nullptr, input->has_files};
     if (input->continuing && !input->yes && own_keys->count > 0) {
         choose_all(cli, ledger, scope, review);
         return fc_review_confirm_continuing(cli, review);
@@ -461,7 +461,7 @@ static enum fc_exit check_terms(const struct fc_cli *cli, const struct input *in
     for (size_t i = 0; has_terms && i < review->count; i++) {
         const struct fc_review_item *item = &review->items[i];
         bool takes_terms =
-            fc_is_one_of(item->kind, (const char *[]){"application", "renewal", NULL});
+            fc_is_one_of(item->kind, (const char *[]){"application", "renewal", nullptr});
         if (!item->chosen || (takes_terms && (item->named || input->path_count == 0)))
             continue;
         if (item->continuation.len > 0) {
@@ -530,7 +530,7 @@ static bool warn_if_retired(const struct fc_cli *cli, const struct fc_own_keys *
                             const struct fc_ledger *ledger)
 {
     for (uint32_t i = 0; i < own_keys->count; i++)
-        if (fc_proof_governs(&fc_ledger_charter(ledger, NULL)->charter, &own_keys->keys[i]))
+        if (fc_proof_governs(&fc_ledger_charter(ledger, nullptr)->charter, &own_keys->keys[i]))
             return false;
     fc_cli_warn(cli, "%s is not a governor key in the charter: its signature does not count",
                 own_keys->names[0]);
@@ -546,13 +546,14 @@ static bool warn_if_retired(const struct fc_cli *cli, const struct fc_own_keys *
 static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, const char *path,
                                const struct fc_ledger *ledger, const struct fc_own_keys *own_keys)
 {
-    struct fc_review review = {0};
+    struct fc_review review = {};
     bool any_chosen = false, any_complete = false; /* a returned file may already be fully signed */
     /* --yes FILE saves the records for the other governors, even if nothing is signed here. */
     bool must_forward = input->yes && input->path_count > 0 && !input->common.records;
     bool refused = false; /* the review goes on, but ends in FC_EXIT_REFUSED */
     /* The guard is the context for checking drafts of the next charter (see review_charters.c). */
-    struct fc_rotation_guard guard = {.ledger = ledger, .from_file = input->common.records != NULL};
+    struct fc_rotation_guard guard = {.ledger = ledger,
+                                      .from_file = input->common.records != nullptr};
 
     /* Build and annotate the list. */
     if (!input->common.records)
@@ -616,7 +617,7 @@ static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, co
         (any_chosen || any_complete || must_forward || input->send_count > 0))
         status = save_and_submit(cli, input, path, ledger, &review);
     else if (status == FC_EXIT_OK && cli->json)
-        status = fc_review_print_json(cli, &review, ledger, NULL);
+        status = fc_review_print_json(cli, &review, ledger, nullptr);
 
     if (status == FC_EXIT_OK && review.skipped && !refused)
         status = FC_EXIT_PARTLY;
@@ -629,8 +630,8 @@ static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, co
 static enum fc_exit review_all(struct fc_cli *cli, struct input *input)
 {
     const struct fc_governance_input *common = &input->common;
-    struct fc_ledger *ledger = NULL;
-    struct fc_own_keys own_keys = {0};
+    struct fc_ledger *ledger = nullptr;
+    struct fc_own_keys own_keys = {};
     const int files = input->path_count;
     /* Load the ledger before using `cli->home`, which this call may change to the home of the
      * system-wide node. */
@@ -648,7 +649,7 @@ static enum fc_exit review_all(struct fc_cli *cli, struct input *input)
     const bool all_files_submitted = files > 0 && input->path_count == 0;
     const bool wants_review = cli->json || input->yes || input->hash || input->only_count > 0 ||
                               input->send_count > 0 || input->dismiss_count > 0;
-    const struct fc_held *charter = NULL;
+    const struct fc_held *charter = nullptr;
     if (status == FC_EXIT_OK && (!all_files_submitted || wants_review))
         charter = fc_governance_charter(cli, ledger, &status);
     if (charter)
@@ -666,7 +667,7 @@ static enum fc_exit review_all(struct fc_cli *cli, struct input *input)
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {.terms = default_terms};
-    struct fc_buf passphrase = {0};
+    struct fc_buf passphrase = {};
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status == FC_EXIT_OK)
         status = fc_mistyped_option_check_paths(cli, input.paths, input.path_count);

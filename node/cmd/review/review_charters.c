@@ -22,7 +22,7 @@ static enum fc_err collect_complete(const struct fc_review *review, const struct
 {
     for (size_t i = 0; i < review->count; i++) {
         const struct fc_review_item *item = &review->items[i];
-        struct fc_signature_tally tally = fc_tally_of(&item->parsed, ledger, NULL);
+        struct fc_signature_tally tally = fc_tally_of(&item->parsed, ledger, nullptr);
         if (fc_record_is_governed(item->parsed.type) && fc_tally_complete(&tally) &&
             !fc_review_is_on_hold(item))
             fc_buf_append(out, item->record.data, item->record.len);
@@ -36,7 +36,7 @@ static enum fc_exit check_item(struct fc_cli *cli, const struct fc_rotation_guar
                                const struct fc_review_item *item,
                                const struct fc_next_charter *draft)
 {
-    struct fc_signature_tally tally = fc_tally_of(draft->record, guard->ledger, NULL);
+    struct fc_signature_tally tally = fc_tally_of(draft->record, guard->ledger, nullptr);
     /* `came_complete` means that a single copy had enough signatures. Without it, a complete draft
      * became so only now, by merging the signatures of several copies. */
     if (fc_tally_complete(&tally) && !item->came_complete)
@@ -45,7 +45,7 @@ static enum fc_exit check_item(struct fc_cli *cli, const struct fc_rotation_guar
      * If there are any, save the draft in the home, for `fedcat charter refresh` and for the
      * warning of a pending rotation. */
     if (tally.have_before > 0) {
-        char *path = fc_drafts_path(cli, NULL);
+        char *path = fc_drafts_path(cli, nullptr);
         if (fc_drafts_add(path, draft, false) == FC_E_NOMEM)
             fc_cli_note(cli, "cannot remember the draft of the next charter");
         free(path);
@@ -66,7 +66,7 @@ static bool is_superseded(const struct fc_review *review, const struct fc_ledger
     for (size_t i = 0; i < review->count && !has_fuller_draft; i++) {
         struct fc_next_charter other;
         has_fuller_draft =
-            fc_next_charter_read(&review->items[i].parsed, (struct fc_span){0}, &other) &&
+            fc_next_charter_read(&review->items[i].parsed, (struct fc_span){}, &other) &&
             fc_hash_eq(&other.charter.previous, &draft->charter.previous) &&
             other.charter.carried_count > draft->charter.carried_count;
     }
@@ -84,7 +84,7 @@ enum fc_exit fc_review_check_charters(struct fc_cli *cli, const struct fc_rotati
 {
     /* A draft must also carry over the decisions that this review is about to submit. */
     struct fc_rotation_guard with_pending = *guard;
-    struct fc_buf pending = {0};
+    struct fc_buf pending = {};
     enum fc_err err = collect_complete(review, guard->ledger, &pending);
     enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "review");
     with_pending.pending = fc_buf_span(&pending);
@@ -112,7 +112,7 @@ enum fc_exit fc_review_check_charters(struct fc_cli *cli, const struct fc_rotati
 static enum fc_exit sign_item(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                               const struct fc_signing *signing, struct fc_review_item *item)
 {
-    struct fc_buf record = {0};
+    struct fc_buf record = {};
     enum fc_exit status = fc_rotation_sign(cli, guard, signing, &item->parsed,
                                            fc_buf_span(&item->carry_list), &record);
     if (status != FC_EXIT_OK) {
@@ -164,11 +164,11 @@ enum fc_exit fc_review_sign_charters(struct fc_cli *cli, const struct fc_rotatio
 void fc_review_warn_unsubmitted(struct fc_cli *cli, const struct fc_ledger *ledger)
 {
     struct fc_record_file file;
-    char *path = fc_drafts_path(cli, NULL);
+    char *path = fc_drafts_path(cli, nullptr);
     (void)fc_drafts_read(cli, path, &file); /* a failure is printed, and leaves `file` empty */
     for (size_t i = 0; i < file.count; i++) {
         struct fc_next_charter draft;
-        if (fc_next_charter_read(&file.records[i], (struct fc_span){0}, &draft) &&
+        if (fc_next_charter_read(&file.records[i], (struct fc_span){}, &draft) &&
             !fc_ledger_successor(ledger, &draft.charter.previous) &&
             fc_next_charter_complete(draft.record, ledger))
             fc_cli_warn(cli, "charter %" PRIu64 " is complete but not submitted: fedcat review %s",

@@ -15,8 +15,8 @@
 static void read_declines(const struct fc_cli *cli, const struct fc_ledger *ledger,
                           const struct fc_review_item *item, struct fc_declines *out)
 {
-    const struct fc_held *charter = fc_ledger_charter(ledger, NULL);
-    struct fc_hash subject = fc_decline_subject(&item->parsed, NULL);
+    const struct fc_held *charter = fc_ledger_charter(ledger, nullptr);
+    struct fc_hash subject = fc_decline_subject(&item->parsed, nullptr);
     out->count = 0;
     if (charter && cli->home.path)
         fc_declines_read(&cli->home, &charter->charter, &subject, &item->parsed, out);
@@ -26,7 +26,7 @@ static enum fc_exit sign_decline(struct fc_cli *cli, const struct fc_signing *si
                                  uint32_t key_index, const char *reason,
                                  const struct fc_review_item *item, struct fc_decline *out)
 {
-    *out = (struct fc_decline){.subject = fc_decline_subject(&item->parsed, NULL),
+    *out = (struct fc_decline){.subject = fc_decline_subject(&item->parsed, nullptr),
                                .governor = signing->keys[key_index].public_key,
                                .time_ms = fc_clock_wall_ms()};
     if (fc_record_signed_by(&item->parsed, &out->governor)) {

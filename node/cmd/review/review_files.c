@@ -18,7 +18,7 @@ static bool is_regular(const char *path)
 
 bool fc_review_is_founding(const char *path)
 {
-    struct fc_record_file file = {0};
+    struct fc_record_file file = {};
     struct fc_charter charter;
     bool lacks_signatures = false;
     /* A founding file holds the first charter, alone or with the founder's certificate. */
@@ -27,7 +27,7 @@ bool fc_review_is_founding(const char *path)
                              fc_charter_parse(&file.records[0], &charter) == FC_OK &&
                              charter.version == 1;
     for (size_t i = 0; has_first_charter && i < file.count; i++) {
-        struct fc_signature_tally tally = fc_tally_of(&file.records[i], NULL, &file);
+        struct fc_signature_tally tally = fc_tally_of(&file.records[i], nullptr, &file);
         lacks_signatures = lacks_signatures || (tally.known && !fc_tally_complete(&tally));
     }
     fc_record_file_finish(&file);
@@ -37,11 +37,11 @@ bool fc_review_is_founding(const char *path)
 enum fc_exit fc_review_sign_founding(struct fc_cli *cli, const struct fc_governance_input *input,
                                      const char *path, bool yes)
 {
-    struct fc_record_file file = {0};
+    struct fc_record_file file = {};
     struct fc_ask ask;
     if (!yes && !cli->json && fc_record_file_read(path, &file) == FC_OK)
         for (size_t i = 0; i < file.count; i++)
-            fc_record_print(&file.records[i], NULL, stdout);
+            fc_record_print(&file.records[i], nullptr, stdout);
     fc_record_file_finish(&file);
     fflush(stdout);
 
@@ -68,7 +68,7 @@ static bool is_recovery(const struct fc_record *record)
  * a recovery, and nothing that awaits a governor's signature. */
 static bool needs_no_governor(const char *path, const struct fc_ledger *ledger)
 {
-    struct fc_record_file file = {0};
+    struct fc_record_file file = {};
     bool readable = fc_file_read(path, FC_RECORD_FILE_BYTES_MAX, &file.bytes) == FC_OK;
     /* A signed delta comes as a "bundle". Any other file is read as a list of records. */
     bool has_submittable = readable && fc_bundle_is(fc_buf_span(&file.bytes));
@@ -80,9 +80,9 @@ static bool needs_no_governor(const char *path, const struct fc_ledger *ledger)
             has_submittable = true;
         } else if (record->type == FC_RECORD_APPLICATION) {
             needs_signature = true;
-        } else if (fc_ledger_charter_of(ledger, record) == fc_ledger_charter(ledger, NULL)) {
+        } else if (fc_ledger_charter_of(ledger, record) == fc_ledger_charter(ledger, nullptr)) {
             /* This record is a decision under the current charter. */
-            struct fc_signature_tally tally = fc_tally_of(record, ledger, NULL);
+            struct fc_signature_tally tally = fc_tally_of(record, ledger, nullptr);
             needs_signature = needs_signature || !fc_tally_complete(&tally);
         }
     }

@@ -210,7 +210,7 @@ void fc_review_lapsed_print(const struct fc_review_item *item, const struct fc_l
     if (item->lapsed.len == 0 || fc_record_parse(fc_buf_span(&item->lapsed), &old) != FC_OK)
         return;
     const struct fc_held *old_charter = fc_ledger_charter_of(ledger, &old);
-    const struct fc_charter *current = &fc_ledger_charter(ledger, NULL)->charter;
+    const struct fc_charter *current = &fc_ledger_charter(ledger, nullptr)->charter;
     size_t signers = 0;
     printf("    lapsed: %s under charter %" PRIu64 " by ",
            fc_ledger_find(ledger, &old.hash) ? "signed" : "partly signed",
@@ -263,7 +263,7 @@ static enum fc_exit check_id(struct fc_cli *cli, const struct fc_review *review,
 enum fc_exit fc_review_dismiss(struct fc_cli *cli, const char *const *ids, uint32_t count,
                                struct fc_review *review)
 {
-    struct fc_buf hashes = {0};
+    struct fc_buf hashes = {};
     enum fc_exit status = FC_EXIT_OK;
     for (uint32_t i = 0; i < count && status == FC_EXIT_OK; i++)
         status = check_id(cli, review, ids[i]);

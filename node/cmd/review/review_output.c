@@ -157,7 +157,7 @@ static void put_action(struct fc_json *json, const struct fc_ledger *ledger,
 static void put_item(const struct fc_cli *cli, struct fc_json *json, const struct fc_ledger *ledger,
                      const struct fc_review_item *item)
 {
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_hash(json, "id", &item->id);
     fc_json_text(json, "what", item->kind);
     fc_json_uint(json, "signatures", item->tally.have);
@@ -176,7 +176,7 @@ static void put_item(const struct fc_cli *cli, struct fc_json *json, const struc
     struct fc_span names[FC_TALLY_SIGNERS_MAX];
     fc_json_array(json, "signers");
     for (uint32_t i = 0, count = fc_tally_signers(&item->parsed, ledger, names); i < count; i++)
-        fc_json_span(json, NULL, names[i]);
+        fc_json_span(json, nullptr, names[i]);
     fc_json_end(json);
     put_action(json, ledger, item);
     fc_review_pair_json(item, json);
@@ -196,7 +196,7 @@ enum fc_exit fc_review_print_json(struct fc_cli *cli, const struct fc_review *re
                                   const struct fc_ledger *ledger, const char *file)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_array(json, "items");
     for (size_t i = 0; i < review->count - review->part_count; i++)
         put_item(cli, json, ledger, &review->items[i]);

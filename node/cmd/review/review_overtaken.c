@@ -107,9 +107,9 @@ static enum fc_err merge_data(const struct redrafting *redrafting, const struct 
     const struct fc_ruling ruling =
         fc_ledger_ruling(redrafting->ledger, &takedown->participant, &takedown->key);
     struct base_search search = {.ledger = redrafting->ledger, .below = proposal->rule.serial};
-    struct fc_buf base = {0};
-    struct fc_buf proposed = {0};
-    struct fc_buf in_force = {0};
+    struct fc_buf base = {};
+    struct fc_buf proposed = {};
+    struct fc_buf in_force = {};
     enum fc_err err = fc_ledger_each_section(redrafting->ledger, &takedown->participant,
                                              &takedown->key, 0, keep_if_base, &search);
     if (err == FC_OK && search.found)
@@ -135,7 +135,7 @@ static enum fc_err replace_record(struct fc_review_item *item, struct fc_buf *ru
 {
     item->overtaken = item->record;
     item->record = *rule;
-    *rule = (struct fc_buf){0};
+    *rule = (struct fc_buf){};
     item->came_complete = false;
     return fc_record_parse(fc_buf_span(&item->record), &item->parsed);
 }
@@ -163,8 +163,8 @@ static enum outcome redraft(const struct redrafting *redrafting, const struct pr
     char name[FC_TEXT_BYTES_MAX + 1];
     (void)snprintf(name, sizeof name, "%.*s", (int)proposal->rule.section.len,
                    (const char *)proposal->rule.section.data);
-    struct fc_buf data = {0};
-    struct fc_buf rule = {0};
+    struct fc_buf data = {};
+    struct fc_buf rule = {};
     bool changes = false;
     enum outcome outcome = FAILED;
     if (!redrafting->client || merge_data(redrafting, proposal, name, &data, &changes) != FC_OK)
@@ -309,7 +309,7 @@ void fc_review_skip_competing(const struct fc_cli *cli, struct fc_review *review
 
 enum fc_exit fc_review_publish_redrafts(struct fc_cli *cli, const struct fc_review *review)
 {
-    struct fc_client *client = NULL;
+    struct fc_client *client = nullptr;
     enum fc_exit status = FC_EXIT_OK;
     for (size_t i = 0; i < review->count && status == FC_EXIT_OK; i++) {
         const struct fc_review_item *item = &review->items[i];
@@ -318,7 +318,7 @@ enum fc_exit fc_review_publish_redrafts(struct fc_cli *cli, const struct fc_revi
             continue;
         if (!client && fc_client_open(cli, &client) != FC_OK)
             return cli->status;
-        struct fc_buf data = {0};
+        struct fc_buf data = {};
         const enum fc_err err = fc_client_section(client, &proposal.takedown.commitment, &data);
         if (err == FC_OK)
             status = fc_section_rule_publish_data(cli, client, fc_buf_span(&data));

@@ -38,7 +38,7 @@ static const char *standing_problem(const struct fc_participant *member)
         return "its old certificate depended on a disputed charter";
     if (member->certificate->certificate.not_after_ms < fc_clock_wall_ms())
         return "its old certificate has expired";
-    return NULL;
+    return nullptr;
 }
 
 static void compare_with_old(const struct fc_ledger *old_ledger, struct fc_review_item *item)
@@ -92,7 +92,7 @@ static enum fc_exit load_old_ledger(const struct fc_cli *cli, const char *path,
 enum fc_exit fc_review_compare_pairs(struct fc_cli *cli, const char *old_home,
                                      struct fc_review *review)
 {
-    struct fc_ledger *old_ledger = NULL;
+    struct fc_ledger *old_ledger = nullptr;
     enum fc_exit status = FC_EXIT_OK;
     if (old_home)
         status = load_old_ledger(cli, old_home, &old_ledger);

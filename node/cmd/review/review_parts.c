@@ -52,7 +52,7 @@ static struct fc_review_item *find_dataset_item(struct fc_review *review,
             (fc_span_eq(other.reason, part->reason) || fc_span_eq(rule.reason, part->reason)))
             return &review->items[i];
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Links the item to its dataset's if it takes down a part. A takedown has only the hash of the
@@ -93,7 +93,7 @@ static void move_parts_last(struct fc_review *review)
 void fc_review_find_parts(const struct fc_cli *cli, struct fc_review *review)
 {
     struct fc_cli cli_copy = *cli; /* a node that cannot be asked does not fail the command */
-    struct fc_client *client = NULL;
+    struct fc_client *client = nullptr;
     size_t takedowns = 0;
     for (size_t i = 0; i < review->count; i++)
         if (review->items[i].parsed.type == FC_RECORD_TAKEDOWN)
@@ -143,11 +143,11 @@ static bool matches_any_id(const struct fc_review_item *item, const char *const 
  * fc_review_drop can find the parts. */
 static enum fc_exit list_pending(struct fc_cli *cli, struct fc_review *review)
 {
-    struct fc_ledger *ledger = NULL;
+    struct fc_ledger *ledger = nullptr;
     char *path = fc_home_path(&cli->home, "to-sign.fcr");
     enum fc_exit status;
     if (path)
-        status = fc_governance_open(cli, NULL, &ledger);
+        status = fc_governance_open(cli, nullptr, &ledger);
     else
         status = fc_cli_fail(cli, FC_E_NOMEM, "cannot start");
     if (status == FC_EXIT_OK)
@@ -163,7 +163,7 @@ static enum fc_exit list_pending(struct fc_cli *cli, struct fc_review *review)
 
 enum fc_exit fc_review_drop(struct fc_cli *cli, const char *const *ids, size_t count)
 {
-    struct fc_review review = {0};
+    struct fc_review review = {};
     struct fc_cli quiet = *cli;
     quiet.quiet = true;
     /* A damaged item can be dropped even if it cannot be listed. */

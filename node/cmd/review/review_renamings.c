@@ -20,7 +20,7 @@ static bool read_renaming(const struct fc_record *record, const struct fc_ledger
 static enum fc_err count_copies(struct fc_client *client, const struct fc_certificate *renamed,
                                 uint64_t *count)
 {
-    struct fc_buf query = {0};
+    struct fc_buf query = {};
     fc_buf_format(&query, "participant:%s origin:copy provider:\"",
                   fc_hex_of(&renamed->participant));
     for (size_t i = 0; i < renamed->name.len; i++)
@@ -28,7 +28,7 @@ static enum fc_err count_copies(struct fc_client *client, const struct fc_certif
             fc_buf_append(&query, &renamed->name.data[i], 1);
     fc_buf_text(&query, "\"");
 
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     fc_pack_array(&arguments, 4);
     fc_pack_str(&arguments, fc_buf_span(&query));
     fc_pack_uint(&arguments, 0); /* no hits, */
@@ -49,7 +49,7 @@ static enum fc_err count_copies(struct fc_client *client, const struct fc_certif
 void fc_review_find_renamings(struct fc_cli *cli, const struct fc_ledger *ledger, bool on_node,
                               struct fc_review *review)
 {
-    struct fc_client *client = NULL;
+    struct fc_client *client = nullptr;
     for (size_t i = 0; i < review->count; i++) {
         struct fc_review_item *item = &review->items[i];
         struct fc_certificate renamed;

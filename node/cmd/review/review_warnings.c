@@ -13,7 +13,7 @@ static enum fc_err describe_conflicts(const struct fc_duplicates *index,
                                       struct fc_review_item *item)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_array(json, NULL);
+    fc_json_array(json, nullptr);
     fc_duplicates_describe(index, &item->parsed, &item->duplicates, json);
     fc_duplicates_describe_site(index, &item->parsed, &item->shared_site, json);
     fc_json_end(json);
@@ -58,7 +58,7 @@ void fc_review_duplicates_json(struct fc_json *json, const struct fc_review_item
 {
     fc_json_array(json, "duplicates");
     for (struct fc_span rest = fc_buf_span(&item->duplicates); rest.len > 0;)
-        fc_json_span(json, NULL, fc_span_take(&rest, '\n'));
+        fc_json_span(json, nullptr, fc_span_take(&rest, '\n'));
     fc_json_end(json);
     fc_json_made(json, "conflicts", fc_buf_span(&item->conflicts)); /* inserted as raw JSON */
 }

@@ -49,8 +49,8 @@ enum fc_exit fc_section_rule_write(struct fc_cli *cli, const struct fc_ledger *l
                                  .serial = next_serial(cli, ledger, proposal->name),
                                  .section = fc_span_str(proposal->name),
                                  .reason = proposal->reason};
-    struct fc_buf reason = {0};
-    struct fc_buf manifest = {0};
+    struct fc_buf reason = {};
+    struct fc_buf manifest = {};
     const char *error_context = "--reason";
     enum fc_err err = fc_rule_write(&rule, &reason);
     if (err == FC_OK) {
@@ -78,10 +78,10 @@ enum fc_exit fc_section_rule_write(struct fc_cli *cli, const struct fc_ledger *l
 static enum fc_err store_piece(struct fc_client *client, struct fc_publisher *publisher,
                                struct fc_span piece)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     fc_pack_array(&arguments, 1);
     fc_pack_bin(&arguments, piece);
-    const enum fc_err err = fc_client_call(client, FC_VERB_KEEP_PIECE, &arguments, NULL);
+    const enum fc_err err = fc_client_call(client, FC_VERB_KEEP_PIECE, &arguments, nullptr);
     if (err != FC_OK || !publisher)
         return err;
 
@@ -102,7 +102,7 @@ static enum fc_err store_piece(struct fc_client *client, struct fc_publisher *pu
 static enum fc_err store_data(struct fc_client *client, struct fc_publisher *publisher,
                               struct fc_span data)
 {
-    struct fc_buf manifest = {0};
+    struct fc_buf manifest = {};
     enum fc_err err = fc_manifest_write(data, &manifest);
     if (err == FC_OK)
         err = store_piece(client, publisher, fc_buf_span(&manifest));
@@ -114,13 +114,13 @@ static enum fc_err store_data(struct fc_client *client, struct fc_publisher *pub
 
 enum fc_err fc_section_rule_keep_data(struct fc_client *client, struct fc_span data)
 {
-    return store_data(client, NULL, data);
+    return store_data(client, nullptr, data);
 }
 
 enum fc_exit fc_section_rule_publish_data(struct fc_cli *cli, struct fc_client *client,
                                           struct fc_span data)
 {
-    static const struct fc_publisher_options operator_key = {0};
+    static const struct fc_publisher_options operator_key = {};
     struct fc_publisher publisher;
     if (fc_publisher_open(cli, client, &operator_key, &publisher) != FC_OK)
         return cli->status;

@@ -41,11 +41,11 @@ static const struct fc_option options[] = {
      "file's name or "
      "content)",
      FC_TEXT(format)},
-    {"merge", 0, NULL, "Validate all files as one graph, such as the pages of a catalogue",
+    {"merge", 0, nullptr, "Validate all files as one graph, such as the pages of a catalogue",
      FC_FLAG(merge)},
-    {"allow-warnings", 0, NULL, "Accept data whose only results are warnings and infos",
+    {"allow-warnings", 0, nullptr, "Accept data whose only results are warnings and infos",
      FC_FLAG(allow_warnings)},
-    {"strict", 0, NULL, "Also fail after any other message", FC_FLAG(strict)},
+    {"strict", 0, nullptr, "Also fail after any other message", FC_FLAG(strict)},
     FC_ARGUMENTS(paths, path_count, "missing argument: a file, a folder, or - for standard input"),
     {0}};
 
@@ -54,7 +54,7 @@ static void check_options(struct argp_state *state)
     static const char *const reports[] = {[FC_VALIDATE_TEXT] = "text",
                                           [FC_VALIDATE_TURTLE] = "turtle",
                                           [FC_VALIDATE_JSON] = "json",
-                                          NULL};
+                                          nullptr};
     struct input *input = state->input;
     char names[256];
     if (input->report && !fc_is_one_of(input->report, reports))
@@ -99,7 +99,7 @@ static enum fc_err report_shapes(const struct fc_shape_paths *paths,
                                  const struct fc_shacl_shapes *shapes,
                                  struct fc_validate_report *report)
 {
-    struct fc_validate_outcome outcome = {0};
+    struct fc_validate_outcome outcome = {};
     size_t count;
     const struct fc_shacl_notice *notices = fc_shacl_notices(shapes, &count);
     for (size_t i = 0; i < paths->count; i++) {
@@ -162,8 +162,8 @@ static enum fc_exit run_with_shapes(const struct input *input, struct fc_validat
     const struct fc_shape_request request = {input->shapes,  input->shape_count,
                                              input->imports, input->import_count,
                                              input->base,    &plan->reading.contexts};
-    struct fc_shape_paths paths = {.files = NULL};
-    struct fc_shacl_shapes *shapes = NULL;
+    struct fc_shape_paths paths = {.files = nullptr};
+    struct fc_shacl_shapes *shapes = nullptr;
     enum fc_exit status = FC_EXIT_USAGE;
     enum fc_err err = fc_shape_paths_load(&request, &paths);
     if (err == FC_OK)
@@ -189,14 +189,14 @@ static enum fc_exit run_with_shapes(const struct input *input, struct fc_validat
 static enum fc_exit run_with_rules(struct fc_validate_plan *plan, struct fc_validate_report *report)
 {
     struct fc_cli *cli = report->cli;
-    struct fc_client *client = NULL;
-    struct fc_error error = {0};
-    struct fc_validate_outcome outcome = {0};
+    struct fc_client *client = nullptr;
+    struct fc_error error = {};
+    struct fc_validate_outcome outcome = {};
     if (fc_client_open(cli, &client) != FC_OK) {
         fc_cli_warn(cli, "to validate without a node, specify --shapes FILE");
         return cli->status;
     }
-    enum fc_err err = fc_client_ruleset(client, NULL, &plan->rules, &error);
+    enum fc_err err = fc_client_ruleset(client, nullptr, &plan->rules, &error);
     fc_client_close(client);
     if (err != FC_OK) {
         fc_cli_warn(cli, "%s: specify --shapes FILE", error.text);
@@ -218,8 +218,8 @@ static enum fc_exit run_with_rules(struct fc_validate_plan *plan, struct fc_vali
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
-    struct input input = {.paths = NULL};
-    char *folder = NULL;
+    struct input input = {.paths = nullptr};
+    char *folder = nullptr;
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status != FC_EXIT_OK)
         return status;

@@ -47,10 +47,10 @@ static enum fc_err add_json(struct fc_validate_data *data, const char *base, str
 static enum fc_err add_document(struct fc_validate_data *data, const char *base,
                                 const struct fc_validate_unit *unit)
 {
-    struct fc_arena arena = {0};
-    struct fc_buf text = {0};
-    struct fc_envelope envelope = {0};
-    struct fc_error error = {0};
+    struct fc_arena arena = {};
+    struct fc_buf text = {};
+    struct fc_envelope envelope = {};
+    struct fc_error error = {};
     if (unit->bytes.len > FC_CONTENT_BYTES_MAX) /* too large for an entry, so it is a catalogue */
         return add_json(data, base, unit->bytes, unit->line, false);
 
@@ -173,7 +173,7 @@ enum fc_err fc_validate_data_describe_entry(const struct fc_validate_data *data,
     const struct fc_rdf *rdf = data->catalogue.rdf;
     size_t count;
     unsigned best_rank = 0;
-    *entry = (struct fc_validate_entry){0};
+    *entry = (struct fc_validate_entry){};
     if (node == FC_RDF_NONE)
         return FC_OK;
 
@@ -197,7 +197,7 @@ enum fc_err fc_validate_data_describe_entry(const struct fc_validate_data *data,
     if (!fc_short_names_put(class_name, names, fc_rdf_term(rdf, type).text))
         fc_buf_put(class_name, fc_rdf_term(rdf, type).text);
     fc_buf_append(class_name, "", 1);
-    entry->class_name = class_name->failed ? NULL : (const char *)class_name->data;
+    entry->class_name = class_name->failed ? nullptr : (const char *)class_name->data;
     return fc_buf_check(class_name);
 }
 
@@ -238,13 +238,13 @@ static void add_problem(void *ctx, const struct fc_data_model_problem *problem)
 void fc_validate_credentials(const struct fc_validate_unit *unit,
                              struct fc_validate_outcome *outcome)
 {
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     struct fc_envelope envelope;
     struct credential_check check = {.unit = unit, .outcome = outcome};
     /* A unit without a line is a whole catalogue file, not a credential. */
     if (unit->line == 0)
         return;
-    if (fc_envelope_open(unit->bytes, false, &arena, &envelope, NULL) == FC_OK &&
+    if (fc_envelope_open(unit->bytes, false, &arena, &envelope, nullptr) == FC_OK &&
         envelope.texts.first)
         check.id = fc_member_id(envelope.texts.first->json);
     fc_validate_record_error(outcome, fc_data_model_check(unit->bytes, add_problem, &check));

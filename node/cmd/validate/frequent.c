@@ -86,5 +86,5 @@ void fc_validate_frequent_finish(struct fc_validate_frequent *frequent)
     free(frequent->kinds);
     fc_hash_table_finish(&frequent->table);
     fc_buf_finish(&frequent->text);
-    *frequent = (struct fc_validate_frequent){0};
+    *frequent = (struct fc_validate_frequent){};
 }

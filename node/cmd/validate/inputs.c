@@ -29,7 +29,7 @@ static bool has_extension(const char *path, const char *const *extensions)
 
 static bool is_ndjson(const char *path)
 {
-    static const char *const extensions[] = {"ndjson", "jsonl", NULL};
+    static const char *const extensions[] = {"ndjson", "jsonl", nullptr};
     return has_extension(path, extensions);
 }
 
@@ -38,7 +38,7 @@ static bool is_ndjson(const char *path)
 static bool is_input(const char *path)
 {
     static const char *const extensions[] = {"jwt", "vc",  "vp",  "csv", "tsv", "xlsx",
-                                             "ods", "zip", "tar", "tgz", "gz",  NULL};
+                                             "ods", "zip", "tar", "tgz", "gz",  nullptr};
     return fc_rdf_guess(path, fc_span("", 0)) || is_ndjson(path) || has_extension(path, extensions);
 }
 
@@ -91,7 +91,7 @@ static enum fc_err on_line(void *ctx, const char *place, struct fc_span bytes)
 {
     const struct reading *reading = ctx;
     const char *line = place + strlen(reading->file);
-    return on_document(ctx, *line ? (unsigned)strtoul(line + 1, NULL, 10) : 0, 0, bytes);
+    return on_document(ctx, *line ? (unsigned)strtoul(line + 1, nullptr, 10) : 0, 0, bytes);
 }
 
 enum fc_err fc_validate_inputs_split(struct fc_validate_inputs *inputs,
@@ -99,7 +99,7 @@ enum fc_err fc_validate_inputs_split(struct fc_validate_inputs *inputs,
 {
     struct reading reading = {inputs, file->file, FC_OK};
     const struct fc_split split = {&reading, on_document, on_split_error};
-    struct fc_buf decoded = {0};
+    struct fc_buf decoded = {};
     struct fc_span text;
     enum fc_err err = fc_decode(file->bytes, &decoded, &text);
     if (err == FC_OK)
@@ -120,9 +120,9 @@ static enum fc_err read_ndjson(struct fc_validate_inputs *inputs, const char *pa
  * A UTF-8 copy is made here only to look for credentials. */
 static enum fc_err read_file(struct fc_validate_inputs *inputs, const char *path)
 {
-    struct fc_spill_text file = {0};
-    struct fc_buf decoded = {0};
-    struct fc_span text = {0};
+    struct fc_spill_text file = {};
+    struct fc_buf decoded = {};
+    struct fc_span text = {};
     inputs->files++;
     if (inputs->detect && is_ndjson(path))
         return read_ndjson(inputs, path);

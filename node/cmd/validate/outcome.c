@@ -16,12 +16,12 @@ void fc_validate_record_error(struct fc_validate_outcome *outcome, enum fc_err e
 const char *fc_validate_copy_text(struct fc_validate_outcome *outcome, const char *text)
 {
     if (!text)
-        return NULL;
+        return nullptr;
     const size_t size = strlen(text) + 1;
     char *copy = fc_arena_alloc(&outcome->arena, size);
     if (!copy) {
         fc_validate_record_error(outcome, FC_E_NOMEM);
-        return NULL;
+        return nullptr;
     }
     return memcpy(copy, text, size);
 }
@@ -49,7 +49,7 @@ void fc_validate_add_finding(struct fc_validate_outcome *outcome,
 void fc_validate_notice(struct fc_validate_outcome *outcome, enum fc_validate_notice_kind kind,
                         const char *format, ...)
 {
-    char *text = NULL;
+    char *text = nullptr;
     va_list arguments;
     va_start(arguments, format);
     const int len = vasprintf(&text, format, arguments);
@@ -106,5 +106,5 @@ void fc_validate_outcome_finish(struct fc_validate_outcome *outcome)
     free(outcome->notices);
     free(outcome->findings);
     fc_arena_finish(&outcome->arena);
-    *outcome = (struct fc_validate_outcome){0};
+    *outcome = (struct fc_validate_outcome){};
 }

@@ -87,5 +87,5 @@ enum fc_err fc_validate_owners_find(const struct fc_rdf *rdf, struct fc_validate
 void fc_validate_owners_finish(struct fc_validate_owners *owners)
 {
     fc_spill_free(owners->of, (owners->count + 1) * sizeof *owners->of);
-    *owners = (struct fc_validate_owners){0};
+    *owners = (struct fc_validate_owners){};
 }

@@ -120,7 +120,7 @@ static void put_text(struct fc_validate_report *report, const struct fc_validate
 static void put_json(struct fc_validate_report *report, const struct fc_validate_finding *finding)
 {
     struct fc_json *json = report->json;
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "entry", finding->entry.iri);
     fc_json_text(json, "entry_title", finding->entry.title);
     fc_json_text(json, "file", finding->location.file);
@@ -168,7 +168,7 @@ void fc_validate_report_finding(void *ctx, const struct fc_validate_finding *fin
 static void show_notice(struct fc_validate_report *report, enum fc_validate_notice_kind kind,
                         const char *text)
 {
-    struct fc_violation_phrase line = {.names = NULL};
+    struct fc_violation_phrase line = {.names = nullptr};
     fc_phrase_plain(&line, fc_span_str(text), SIZE_MAX);
     (void)fflush(stdout);
     if (!line.text.failed && line.text.len > 0)
@@ -276,8 +276,8 @@ static void end_text(struct fc_validate_report *report, uint64_t files)
 static void end_json(struct fc_validate_report *report, uint64_t files, bool conforms)
 {
     struct fc_json *json = report->json;
-    struct fc_buf rest = {0};
-    fc_json_object(json, NULL);
+    struct fc_buf rest = {};
+    fc_json_object(json, nullptr);
     fc_json_bool(json, "conforms", conforms);
     fc_json_uint(json, "violations", report->counts[FC_SHACL_VIOLATION]);
     fc_json_uint(json, "warnings", report->counts[FC_SHACL_WARNING]);
@@ -287,7 +287,7 @@ static void end_json(struct fc_validate_report *report, uint64_t files, bool con
     fc_json_uint(json, "files", files);
     fc_json_array(json, "notices");
     for (size_t i = 0; i < report->shown.notice_count; i++) {
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "kind", notice_kinds[report->shown.notices[i].kind].name);
         fc_json_text(json, "text", report->shown.notices[i].text);
         fc_json_end(json);

@@ -10,7 +10,7 @@
 static void put_iri(struct fc_buf *out, struct fc_span iri)
 {
     const struct fc_rdf_term term = {.kind = FC_RDF_IRI, .text = iri};
-    if (!fc_span_begins(iri, fc_span_str(FC_SHACL_NS)) || !fc_short_names_put(out, NULL, iri))
+    if (!fc_span_begins(iri, fc_span_str(FC_SHACL_NS)) || !fc_short_names_put(out, nullptr, iri))
         fc_nquads_put(out, &term);
 }
 
@@ -68,7 +68,7 @@ const char *fc_validate_turtle_result(const struct fc_shacl_result *result,
                                       struct fc_validate_outcome *outcome)
 {
     const struct fc_shacl_shape *shape = result->shape;
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     put_key(&out, "sh:focusNode");
     put_term(&out, &result->focus, outcome->number, result->focus_id);
     if (result->path) {
@@ -91,7 +91,8 @@ const char *fc_validate_turtle_result(const struct fc_shacl_result *result,
     }
     fc_buf_append(&out, "", 1);
     fc_validate_record_error(outcome, fc_buf_check(&out));
-    const char *kept = out.failed ? NULL : fc_validate_copy_text(outcome, (const char *)out.data);
+    const char *kept =
+        out.failed ? nullptr : fc_validate_copy_text(outcome, (const char *)out.data);
     fc_buf_finish(&out);
     return kept;
 }
@@ -154,7 +155,7 @@ void fc_validate_turtle_finding(struct fc_buf *out, const struct fc_validate_fin
                                 struct fc_span place)
 {
     const struct fc_violation *violation = &finding->violation;
-    struct fc_buf words = {0};
+    struct fc_buf words = {};
     fc_buf_text(out, "    sh:result [\n        a sh:ValidationResult");
     if (finding->turtle)
         fc_buf_text(out, finding->turtle);

@@ -54,7 +54,7 @@ static void *create_validators(void *ctx)
     const struct fc_validate_plan *plan = ((const struct scheduler *)ctx)->plan;
     struct validators *validators = calloc(1, sizeof *validators);
     if (!validators)
-        return NULL;
+        return nullptr;
     enum fc_err err;
     if (plan->rules)
         err = fc_document_validator_create(plan->rules, &validators->rule_validator);
@@ -63,13 +63,13 @@ static void *create_validators(void *ctx)
     if (err == FC_OK)
         return validators;
     destroy_validators(ctx, validators);
-    return NULL;
+    return nullptr;
 }
 
 static void validate_unit(const struct fc_validate_plan *plan, const struct validators *validators,
                           const struct fc_validate_unit *unit, struct fc_validate_outcome *outcome)
 {
-    struct fc_validate_data data = {.name = NULL};
+    struct fc_validate_data data = {.name = nullptr};
     if (plan->rules) {
         fc_validate_unit_with_rules(validators->rule_validator, &plan->reading, unit, outcome);
         return;
@@ -161,7 +161,7 @@ static enum fc_err schedule_unit(void *ctx, const struct fc_validate_unit *unit)
 static enum fc_err report_unreadable(void *ctx, const char *place, const char *text)
 {
     struct scheduler *scheduler = ctx;
-    struct fc_validate_outcome outcome = {0};
+    struct fc_validate_outcome outcome = {};
     fc_validate_notice(&outcome, FC_VALIDATE_UNREADABLE, "%s: %s", place, text);
     fc_validate_record_error(&outcome, report_finished_jobs(scheduler, true));
     return fc_validate_report_add_outcome(scheduler->report, &outcome);

@@ -66,13 +66,13 @@ static void add_findings(struct rule_check *check, const struct fc_conformance *
 {
     struct fc_validate_outcome *outcome = check->outcome;
     struct fc_validate_entry entry;
-    struct fc_buf class_name = {0};
+    struct fc_buf class_name = {};
     const fc_rdf_id node = iri ? fc_rdf_find_iri(check->data->catalogue.rdf, iri) : FC_RDF_NONE;
     if (!check->lines_indexed)
-        fc_validate_record_error(outcome, fc_rdf_lines_select(&check->data->lines, NULL));
+        fc_validate_record_error(outcome, fc_rdf_lines_select(&check->data->lines, nullptr));
     check->lines_indexed = true;
     fc_validate_record_error(
-        outcome, fc_validate_data_describe_entry(check->data, node, NULL, &class_name, &entry));
+        outcome, fc_validate_data_describe_entry(check->data, node, nullptr, &class_name, &entry));
     entry.iri = iri;
     if (!entry.class_name)
         entry.class_name = conformance->kind;
@@ -122,10 +122,10 @@ static void add_notices(struct rule_check *check, const struct fc_conformance *c
  * which it would be published. The string is in the arena. Returns NULL if there is neither. */
 static const char *subject_of(struct fc_span document, struct fc_arena *arena)
 {
-    static const struct fc_statements_options options = {0};
+    static const struct fc_statements_options options = {};
     struct fc_statements statements;
-    if (fc_statements_read(document, &options, arena, &statements, NULL) != FC_OK)
-        return NULL;
+    if (fc_statements_read(document, &options, arena, &statements, nullptr) != FC_OK)
+        return nullptr;
     return statements.subject_count > 0 && statements.subjects[0].node->id
                ? statements.subjects[0].node->id
                : statements.key;
@@ -138,12 +138,12 @@ static enum fc_err validate_document(void *ctx, const struct fc_validate_unit *u
     /* `outer` has the validator, options and outcome of the whole unit. This document gets a check
      * of its own, because it has its own graph. */
     const struct rule_check *outer = ctx;
-    struct fc_validate_data data = {.name = NULL};
+    struct fc_validate_data data = {.name = nullptr};
     struct rule_check check = {
         .validator = outer->validator, .outcome = outer->outcome, .data = &data};
     const struct fc_judge_input input = {.content = unit->bytes};
     struct fc_conformance conformance;
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     char name[1024];
     fc_validate_credentials(unit, check.outcome);
     enum fc_err err = fc_document_validator_run(check.validator, &input, &conformance);
@@ -208,7 +208,7 @@ static void drop_parts(struct rule_check *check)
         fc_buf_finish(&check->parts[i].content);
     }
     free(check->parts);
-    check->parts = NULL;
+    check->parts = nullptr;
     check->part_count = 0;
 }
 
@@ -271,7 +271,7 @@ void fc_validate_with_rules(struct fc_document_validator *validator, struct fc_v
 
 static bool is_json(const struct fc_validate_unit *unit)
 {
-    struct fc_buf decoded = {0};
+    struct fc_buf decoded = {};
     struct fc_span text;
     const bool json = fc_decode(unit->bytes, &decoded, &text) == FC_OK &&
                       fc_rdf_guess("", text) == FC_RDF_JSON_LD;
@@ -296,7 +296,7 @@ void fc_validate_unit_with_rules(struct fc_document_validator *validator,
                                  const struct fc_validate_unit *unit,
                                  struct fc_validate_outcome *outcome)
 {
-    struct fc_validate_data data = {.name = NULL};
+    struct fc_validate_data data = {.name = nullptr};
     struct rule_check check = {.validator = validator, .reading = reading, .outcome = outcome};
     struct fc_validate_inputs inputs = {
         .ctx = &check, .each = validate_document, .on_unreadable = add_unreadable};

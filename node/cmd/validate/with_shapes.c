@@ -72,7 +72,7 @@ static enum fc_err locate_results(struct fc_validate_data *data, struct located_
     struct fc_validate_owners owners;
     enum fc_err err = fc_validate_owners_find(data->catalogue.rdf, &owners);
     /* A bitmap, by term id, of the nodes whose lines will be looked up. */
-    uint8_t *subjects = err == FC_OK ? calloc(owners.count / 8 + 1, 1) : NULL;
+    uint8_t *subjects = err == FC_OK ? calloc(owners.count / 8 + 1, 1) : nullptr;
     for (size_t i = 0; i < count && subjects; i++) {
         const fc_rdf_id focus = list[i].result->focus_id;
         const bool owned = focus != FC_RDF_NONE && owners.of[focus] != FC_RDF_NONE;
@@ -94,8 +94,8 @@ static void add_findings(const struct fc_validate_shapes *shapes, struct fc_vali
                          const struct located_result *list, size_t count,
                          struct fc_validate_outcome *outcome)
 {
-    struct fc_buf class_name = {0};
-    struct fc_validate_entry entry = {0};
+    struct fc_buf class_name = {};
+    struct fc_validate_entry entry = {};
     for (size_t i = 0; i < count && outcome->err == FC_OK; i++) {
         const struct fc_shacl_result *result = list[i].result;
         struct fc_validate_finding finding = {.location = list[i].location,
@@ -255,7 +255,7 @@ static void report_all(const struct fc_validate_shapes *shapes, struct fc_valida
                        struct fc_validate_outcome *outcome)
 {
     uint64_t checked = 0, unchecked = 0;
-    const char *limit = NULL;
+    const char *limit = nullptr;
     for (size_t i = 0; i < count; i++) {
         checked += reports[i].focus_count;
         unchecked += reports[i].unchecked;
@@ -304,7 +304,7 @@ static void validate_large(const struct fc_validate_shapes *shapes, struct fc_va
     /* The jobs report a size of 0, so `bytes_max` never pauses a worker. */
     const struct fc_thread_pool_plan plan = {
         .ctx = &slices, .bytes_max = 1, .work = validate_slice};
-    struct fc_thread_pool *pool = NULL;
+    struct fc_thread_pool *pool = nullptr;
     for (size_t i = 0; i < SLICES; i++)
         fc_validate_record_error(outcome,
                                  fc_shacl_validator_create(shapes->shapes, &slices.validators[i]));
@@ -331,7 +331,7 @@ void fc_validate_with_shapes(const struct fc_validate_shapes *shapes,
                              struct fc_shacl_validator *validator, struct fc_validate_data *data,
                              struct fc_validate_outcome *outcome)
 {
-    struct fc_shacl_report report = {0};
+    struct fc_shacl_report report = {};
     size_t statements;
     fc_validate_record_error(outcome, prepare_graph(shapes, data));
     fc_validate_data_add_notices(data, outcome);
@@ -342,7 +342,7 @@ void fc_validate_with_shapes(const struct fc_validate_shapes *shapes,
         validate_large(shapes, data, outcome);
         return;
     }
-    outcome->err = fc_shacl_validate(validator, data->catalogue.rdf, NULL, &report);
+    outcome->err = fc_shacl_validate(validator, data->catalogue.rdf, nullptr, &report);
     if (outcome->err == FC_OK)
         report_all(shapes, data, &report, 1, outcome);
 }

@@ -10,7 +10,7 @@ bool fc_client_await_offers(struct fc_client *client, uint64_t timeout_us)
 {
     const uint64_t deadline_us = fc_clock_mono_us() + timeout_us;
     struct fc_unpack in;
-    while (fc_client_call(client, FC_VERB_PENDING_OFFERS, NULL, &in) == FC_OK) {
+    while (fc_client_call(client, FC_VERB_PENDING_OFFERS, nullptr, &in) == FC_OK) {
         fc_unpack_array(&in, 1, 1);
         const uint64_t pending = fc_unpack_uint(&in, UINT64_MAX);
         /* Without a running node, nothing happens between calls, so waiting would not help. */
@@ -26,7 +26,7 @@ static enum fc_err request_extras(struct fc_client *client, const struct fc_hash
                                   const struct fc_hash *key_hash, bool with_provenance,
                                   struct fc_unpack *in)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     fc_pack_array(&arguments, 2 + with_provenance);
     fc_message_put_hash(&arguments, participant);
     fc_message_put_hash(&arguments, key_hash);

@@ -26,14 +26,14 @@ static enum fc_err visit_page(struct fc_span page, struct fc_hash *after, bool *
 enum fc_err fc_client_own_offers(struct fc_client *client, const struct fc_hash *participant,
                                  fc_own_offer_visit *each, void *ctx)
 {
-    struct fc_hash after = {0};
+    struct fc_hash after = {};
     enum fc_err err = FC_OK;
     for (bool more = true, first = true; more && err == FC_OK; first = false) {
-        struct fc_buf arguments = {0}, page = {0};
+        struct fc_buf arguments = {}, page = {};
         struct fc_unpack in;
         fc_pack_array(&arguments, 3);
         fc_message_put_hash(&arguments, participant);
-        fc_message_put_hash_or_nil(&arguments, first ? NULL : &after);
+        fc_message_put_hash_or_nil(&arguments, first ? nullptr : &after);
         fc_pack_uint(&arguments, UINT16_MAX); /* the most offers to return */
         err = fc_client_call(client, FC_VERB_OWN_OFFERS, &arguments, &in);
         if (err == FC_E_FORMAT && first)
@@ -54,7 +54,7 @@ enum fc_err fc_client_own_offers(struct fc_client *client, const struct fc_hash 
 enum fc_err fc_client_own_offer(struct fc_client *client, const struct fc_hash *participant,
                                 const struct fc_hash *key_hash, fc_own_offer_visit *each, void *ctx)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     struct fc_unpack in;
     struct fc_own_offer offer;
     fc_pack_array(&arguments, 2);
@@ -80,11 +80,11 @@ enum fc_err fc_client_encrypted_keys(struct fc_client *client, const struct fc_h
     /* Make one call even if `count` is 0, so that the node's errors are still reported. */
     do {
         const size_t batch_count = count - done < FC_OPS_MAX ? count - done : FC_OPS_MAX;
-        struct fc_buf arguments = {0};
+        struct fc_buf arguments = {};
         struct fc_unpack in;
         fc_pack_array(&arguments, 2);
         fc_message_put_hash(&arguments, participant);
-        fc_pack_bin(&arguments, fc_span(batch_count > 0 ? &key_hashes[done] : NULL,
+        fc_pack_bin(&arguments, fc_span(batch_count > 0 ? &key_hashes[done] : nullptr,
                                         batch_count * sizeof *key_hashes));
         err = fc_client_call(client, FC_VERB_ENCRYPTED_KEYS, &arguments, &in);
         if (err != FC_OK)

@@ -3,7 +3,7 @@
 enum fc_err fc_client_signing(struct fc_client *client, bool confirms,
                               struct fc_signing_report *out)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     struct fc_unpack response;
     fc_pack_array(&arguments, 1);
     fc_pack_uint(&arguments, confirms);

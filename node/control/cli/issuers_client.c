@@ -44,16 +44,16 @@ static enum fc_err call_failed(struct fc_client *client, enum fc_err err, struct
 enum fc_err fc_client_issuers(struct fc_client *client, const struct fc_hash *manifest,
                               struct fc_issuers *out, struct fc_error *error)
 {
-    struct fc_buf data = {0};
+    struct fc_buf data = {};
     /* This message stands if fetching the list fails; the parser has messages of its own. */
     struct fc_error detail = {.text = "its pieces do not match its manifest"};
-    *out = (struct fc_issuers){0};
+    *out = (struct fc_issuers){};
     enum fc_err err = fc_client_section(client, manifest, &data);
     if (err == FC_OK)
         err = fc_issuers_parse(fc_buf_span(&data), out, &detail);
     fc_buf_finish(&data);
     if (err == FC_E_MISSING)
-        set_state(out, FC_ISSUERS_UNAVAILABLE, NULL, error);
+        set_state(out, FC_ISSUERS_UNAVAILABLE, nullptr, error);
     else if (err == FC_E_FORMAT || err == FC_E_BOUND || err == FC_E_SIGNATURE)
         set_state(out, FC_ISSUERS_MALFORMED, detail.text, error);
     else if (err != FC_OK)
@@ -66,7 +66,7 @@ enum fc_err fc_client_counting_issuers(struct fc_client *client, struct fc_issue
                                        struct fc_error *error)
 {
     struct fc_unpack in;
-    enum fc_err err = fc_client_call(client, FC_VERB_ISSUERS, NULL, &in);
+    enum fc_err err = fc_client_call(client, FC_VERB_ISSUERS, nullptr, &in);
     if (err != FC_OK)
         return call_failed(client, err, out, error);
     /* The response is [state, list]. */
@@ -75,7 +75,7 @@ enum fc_err fc_client_counting_issuers(struct fc_client *client, struct fc_issue
     const struct fc_span data = fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX);
     err = fc_unpack_end(&in);
     if (err == FC_OK)
-        err = fc_issuers_parse(data, out, NULL);
+        err = fc_issuers_parse(data, out, nullptr);
     if (err != FC_OK)
         return call_failed(client, err, out, error);
     set_state(out, (enum fc_issuers_state)state,
@@ -87,9 +87,9 @@ enum fc_err fc_client_issuers_in_force(struct fc_client *client, const struct fc
                                        struct fc_issuers *out, struct fc_error *error)
 {
     const struct fc_hash name = fc_key_hash(fc_span_str(FC_ISSUERS_SECTION));
-    struct fc_ruling ruling = {0};
+    struct fc_ruling ruling = {};
     bool disputed = false;
-    *out = (struct fc_issuers){0};
+    *out = (struct fc_issuers){};
 
     /* Find the governors' rule for the list. A rule for the whole federation is filed under the
      * federation's id, which is the hash of the first charter. */
@@ -97,7 +97,7 @@ enum fc_err fc_client_issuers_in_force(struct fc_client *client, const struct fc
         ruling =
             fc_ledger_ruling(ledger, &fc_ledger_charter_version(ledger, 1)->record.hash, &name);
     if (!ruling.held || ruling.rule.kind != FC_RULE_SECTION) {
-        set_state(out, FC_ISSUERS_NONE, NULL, error);
+        set_state(out, FC_ISSUERS_NONE, nullptr, error);
         return FC_OK;
     }
 

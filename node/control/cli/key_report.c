@@ -17,7 +17,7 @@ struct row {
 void fc_key_report_fetch(struct fc_client *client, struct fc_buf *report)
 {
     struct fc_unpack in;
-    if (fc_client_call(client, FC_VERB_KEY_PROBLEMS, NULL, &in) == FC_OK)
+    if (fc_client_call(client, FC_VERB_KEY_PROBLEMS, nullptr, &in) == FC_OK)
         fc_buf_append(report, in.data, in.len);
 }
 
@@ -35,7 +35,7 @@ static bool read_row(struct fc_unpack *in, struct row *row)
     struct fc_span key_name = fc_unpack_bin(in, FC_TEXT_BYTES_MAX);
     row->participant = fc_message_get_hash(in);
     row->name = fc_unpack_bin(in, FC_TEXT_BYTES_MAX);
-    row->certificate = has_certificate ? fc_message_get_hash(in) : (struct fc_hash){0};
+    row->certificate = has_certificate ? fc_message_get_hash(in) : (struct fc_hash){};
     if (in->err != FC_OK)
         return false;
     fc_key_problem_text(row->reason, &row->certificate, row->message);
@@ -98,10 +98,10 @@ void fc_key_report_json(struct fc_json *json, struct fc_span report)
     uint32_t count = open_report(&in, report);
     fc_json_array(json, "unusable_keys");
     for (uint32_t i = 0; i < count && read_row(&in, &row); i++) {
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "file", row.file);
         fc_show_id_json(json, "participant",
-                        fc_hash_is_zero(&row.participant) ? NULL : row.participant.b);
+                        fc_hash_is_zero(&row.participant) ? nullptr : row.participant.b);
         fc_json_span(json, "name", row.name);
         fc_json_text(json, "reason", fc_key_reason_name(row.reason));
         fc_json_text(json, "message", row.message);

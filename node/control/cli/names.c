@@ -16,12 +16,12 @@ const struct fc_command *fc_names_command(const struct fc_command_entry *command
     for (const struct fc_command_entry *at = commands; at->command; at++)
         if (strcmp(at->command->name, name) == 0)
             return at->command;
-    return NULL;
+    return nullptr;
 }
 
 const struct fc_option *fc_names_option_at(const struct fc_command *command, uint32_t index)
 {
-    const struct fc_option *tables[] = {NULL, fc_cli_common_options(), help_options};
+    const struct fc_option *tables[] = {nullptr, fc_cli_common_options(), help_options};
     uint32_t count = 0;
     if (command)
         tables[0] = command->options;
@@ -29,7 +29,7 @@ const struct fc_option *fc_names_option_at(const struct fc_command *command, uin
         for (const struct fc_option *at = tables[i]; at && at->kind != FC_OPTION_NONE; at++)
             if (at->name && count++ == index)
                 return at;
-    return NULL;
+    return nullptr;
 }
 
 static bool is_long_option(const char *word)
@@ -42,7 +42,7 @@ static const struct fc_option *find_long_option(const struct fc_command *command
 {
     const char *name = word + strlen("--");
     const size_t len = strcspn(name, "=");
-    const struct fc_option *option, *abbreviated = NULL;
+    const struct fc_option *option, *abbreviated = nullptr;
     for (uint32_t i = 0; (option = fc_names_option_at(command, i)); i++) {
         if (strncmp(option->name, name, len) != 0)
             continue;
@@ -59,7 +59,7 @@ static const struct fc_option *find_letter(const struct fc_command *command, cha
     for (uint32_t i = 0; (option = fc_names_option_at(command, i)); i++)
         if (option->letter == letter)
             return option;
-    return NULL;
+    return nullptr;
 }
 
 static bool needs_value(const struct fc_option *option)
@@ -84,7 +84,7 @@ bool fc_names_takes_next_word(const struct fc_command *command, const char *word
 
 static const char *first_word_at(const void *ctx, uint32_t index)
 {
-    static const char *const others[] = {"help", "--help", "--version", NULL};
+    static const char *const others[] = {"help", "--help", "--version", nullptr};
     const struct fc_command_entry *commands = ctx;
     uint32_t count = 0;
     while (commands[count].command)
@@ -103,7 +103,7 @@ static const char *option_name_at(const void *command, uint32_t index)
 {
     const struct fc_option *option = fc_names_option_at(command, index);
     if (!option)
-        return NULL;
+        return nullptr;
     return option->name;
 }
 
@@ -135,5 +135,5 @@ const char *fc_names_nearest_option(const struct fc_command *command, int argc, 
         if (fc_names_takes_next_word(command, argv[i]))
             i++;
     }
-    return NULL;
+    return nullptr;
 }

@@ -3,7 +3,7 @@
 enum fc_exit fc_other_home_open(const struct fc_cli *cli, const char *path, struct fc_cli *other)
 {
     *other = *cli;
-    other->home = (struct fc_home){0};
+    other->home = (struct fc_home){};
     other->only_reads = true;
     const enum fc_err err = fc_home_init(&other->home, path);
     if (err != FC_OK)

@@ -71,7 +71,7 @@ static bool awaits_governors(const struct fc_record *record)
 static enum fc_err judge_records(const struct fc_ledger *ledger, const char *path,
                                  struct fc_span next, enum fc_old_contents *out)
 {
-    struct fc_record_file old, replacement = {0};
+    struct fc_record_file old, replacement = {};
     enum fc_err err =
         fc_overwrite_guard_is_regular_file(path) ? fc_record_file_read(path, &old) : FC_E_MISSING;
     *out = FC_OLD_UNKNOWN;
@@ -130,7 +130,7 @@ static enum fc_err open_file(const struct fc_ledger *ledger, const char *path, s
 enum fc_err fc_output_open(const struct fc_cli *cli, const char *path, unsigned mode,
                            struct fc_output_file *file)
 {
-    return open_file(NULL, path, fc_span_str(""), rule_for(cli, mode), file);
+    return open_file(nullptr, path, fc_span_str(""), rule_for(cli, mode), file);
 }
 
 enum fc_err fc_output_write(const struct fc_cli *cli, const struct fc_ledger *ledger,

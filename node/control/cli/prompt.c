@@ -20,7 +20,7 @@ void fc_ask_finish(struct fc_ask *ask)
 /* Reads a line and trims it; returns NULL at the end of input. */
 static const char *read_answer(struct fc_ask *ask, const char *prompt, const char *default_answer)
 {
-    char *line = NULL;
+    char *line = nullptr;
     size_t size = 0;
     fputs(prompt, stderr);
     if (default_answer && default_answer[0])
@@ -32,7 +32,7 @@ static const char *read_answer(struct fc_ask *ask, const char *prompt, const cha
         fputc('\n', stderr);
         fc_cli_warn(ask->cli, "cancelled: no answer was given");
         ask->status = FC_EXIT_USAGE;
-        return NULL;
+        return nullptr;
     }
     while (len > 0 && strchr(" \t\r\n", line[len - 1]))
         line[--len] = 0;
@@ -71,7 +71,7 @@ void fc_ask_text(struct fc_ask *ask, const struct fc_question *question, const c
             text = question->default_answer;
         bool is_valid;
         if (!*text)
-            is_valid = question->default_answer != NULL;
+            is_valid = question->default_answer != nullptr;
         else
             is_valid = !check || check(ask->cli, question->option, text) == FC_EXIT_OK;
         if (is_valid)

@@ -17,7 +17,7 @@ static void pack_row(struct fc_buf *out, const struct fc_register_row *row)
 static enum fc_err request_holders(struct fc_client *client,
                                    const struct fc_holder_request *requests, uint32_t count)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     struct fc_unpack in;
     fc_pack_array(&arguments, 1);
     fc_pack_array(&arguments, count);
@@ -54,7 +54,7 @@ enum fc_err fc_client_linked_digest(struct fc_client *client, const struct fc_ha
                                     const char *key, struct fc_hash *out)
 {
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     struct fc_unpack in;
     *out = (struct fc_hash){{0}};
     fc_pack_array(&arguments, 2);
@@ -71,12 +71,12 @@ enum fc_err fc_client_linked_digest(struct fc_client *client, const struct fc_ha
 enum fc_err fc_client_mirrors(struct fc_client *client, struct fc_mirrors *out)
 {
     struct fc_unpack in;
-    *out = (struct fc_mirrors){0};
-    enum fc_err err = fc_client_call(client, FC_VERB_MIRRORS, NULL, &in);
+    *out = (struct fc_mirrors){};
+    enum fc_err err = fc_client_call(client, FC_VERB_MIRRORS, nullptr, &in);
     if (err != FC_OK)
         return is_unknown_verb(err) ? FC_OK : err;
     fc_unpack_array(&in, 1, 1);
     const struct fc_span data = fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX);
     err = fc_unpack_end(&in);
-    return err == FC_OK ? fc_mirrors_parse(data, out, NULL) : err;
+    return err == FC_OK ? fc_mirrors_parse(data, out, nullptr) : err;
 }

@@ -34,7 +34,7 @@ enum fc_err fc_client_blocks(struct fc_client *client, const struct fc_hash *par
     enum fc_err err = FC_OK;
     uint64_t offset = 0;
     for (bool more = true; more && err == FC_OK;) {
-        struct fc_buf arguments = {0};
+        struct fc_buf arguments = {};
         struct fc_unpack in;
         fc_pack_array(&arguments, 3);
         fc_message_put_hash_or_nil(&arguments, participant);
@@ -57,7 +57,7 @@ enum fc_err fc_client_blocks(struct fc_client *client, const struct fc_hash *par
 
 enum fc_err fc_client_mark_lifted(struct fc_client *client, struct fc_message_entry *entry)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     struct fc_unpack in;
     entry->lifted = false;
     if (entry->entry.state != FC_CONTENT_REFUSED)
@@ -78,9 +78,9 @@ enum fc_err fc_client_mark_lifted(struct fc_client *client, struct fc_message_en
 enum fc_err fc_client_decision_details(struct fc_client *client, const struct fc_hash *record,
                                        struct fc_decision_details *out)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     struct fc_unpack in;
-    *out = (struct fc_decision_details){0};
+    *out = (struct fc_decision_details){};
     fc_pack_array(&arguments, 1);
     fc_message_put_hash(&arguments, record);
     enum fc_err err = fc_client_call(client, FC_VERB_DECISION, &arguments, &in);
@@ -99,18 +99,18 @@ enum fc_err fc_client_covered(struct fc_client *client, const struct fc_hash *pa
                               enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry),
                               void *ctx)
 {
-    struct fc_message_entry entry = {0};
+    struct fc_message_entry entry = {};
     enum fc_err err = FC_OK;
     for (bool more = true, first = true; more && err == FC_OK; first = false) {
-        struct fc_buf arguments = {0};
+        struct fc_buf arguments = {};
         struct fc_unpack in;
         fc_pack_array(&arguments, 4);
         fc_message_put_hash(&arguments, participant);
-        fc_message_put_hash_or_nil(&arguments, which == FC_COVERED_BLOCKED ? NULL : key_hash);
+        fc_message_put_hash_or_nil(&arguments, which == FC_COVERED_BLOCKED ? nullptr : key_hash);
         /* The third argument asks the node to scan the feed rather than look up one entry. */
         fc_pack_uint(&arguments, which != FC_COVERED_ENTRY);
         /* The fourth is the cursor: the key hash of the last entry of the previous page. */
-        fc_message_put_hash_or_nil(&arguments, first ? NULL : &entry.entry.key_hash);
+        fc_message_put_hash_or_nil(&arguments, first ? nullptr : &entry.entry.key_hash);
         err = fc_client_call(client, FC_VERB_COVERED, &arguments, &in);
         if (err != FC_OK)
             return is_unknown_verb(err) ? FC_E_VERSION : err;
@@ -127,7 +127,7 @@ enum fc_err fc_client_covered(struct fc_client *client, const struct fc_hash *pa
 
 static enum fc_err fetch_piece(void *ctx, const struct fc_hash *hash, struct fc_buf *out)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     struct fc_unpack in;
     fc_pack_array(&arguments, 1);
     fc_message_put_hash(&arguments, hash);
@@ -152,7 +152,7 @@ enum fc_err fc_client_section(struct fc_client *client, const struct fc_hash *ma
 static enum fc_err fetch_hash_in_force(struct fc_client *client, struct fc_hash *hash)
 {
     struct fc_unpack in;
-    enum fc_err err = fc_client_call(client, FC_VERB_RULESET, NULL, &in);
+    enum fc_err err = fc_client_call(client, FC_VERB_RULESET, nullptr, &in);
     if (is_unknown_verb(err))
         return FC_E_MISSING; /* the node does not know the verb */
     if (err != FC_OK)
@@ -176,11 +176,11 @@ enum fc_err fc_client_ruleset(struct fc_client *client, const struct fc_hash *ha
                               struct fc_ruleset **out, struct fc_error *error)
 {
     struct fc_hash current;
-    struct fc_buf data = {0};
+    struct fc_buf data = {};
     enum fc_err err = FC_OK;
     if (!hash)
         err = fetch_hash_in_force(client, &current);
-    *out = NULL;
+    *out = nullptr;
     if (err == FC_OK) {
         err = fc_client_section(client, hash ? hash : &current, &data);
         /* The rule set exists, but some of its pieces have yet to arrive. */

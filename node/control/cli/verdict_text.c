@@ -42,9 +42,9 @@ void fc_verdict_print_violation(const struct fc_json_value *violation, int inden
 static enum fc_err fetch_verdict(struct fc_client *client, const struct fc_message_entry *entry,
                                  struct fc_json_value **verdict)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     struct fc_unpack in;
-    *verdict = NULL;
+    *verdict = nullptr;
     fc_pack_array(&arguments, 2);
     fc_message_put_hash(&arguments, &entry->participant);
     fc_message_put_hash(&arguments, &entry->entry.key_hash);
@@ -53,10 +53,10 @@ static enum fc_err fetch_verdict(struct fc_client *client, const struct fc_messa
     if (err != FC_OK)
         return err == FC_E_FORMAT || err == FC_E_MISSING ? FC_OK : err;
     fc_unpack_array(&in, 1, 1);
-    err = fc_json_parse(fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX), verdict, NULL);
+    err = fc_json_parse(fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX), verdict, nullptr);
     if (err == FC_OK && !fc_json_get_text(*verdict, "conforms")) {
         fc_json_free(*verdict);
-        *verdict = NULL;
+        *verdict = nullptr;
     }
     return err;
 }
@@ -95,7 +95,7 @@ enum fc_err fc_verdict_entry_json(struct fc_json *json, struct fc_client *client
                                   const struct fc_message_entry *entry)
 {
     struct fc_json_value *verdict;
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     enum fc_err err = fetch_verdict(client, entry, &verdict);
     if (verdict)
         err = fc_json_dump(verdict, &text);

@@ -3,7 +3,7 @@
 
 /* A set of conditions has a bit for each. */
 #define OF(id) (1ULL << FC_CONDITION_##id)
-_Static_assert(FC_CONDITION_COUNT <= 64, "a set of conditions is a uint64_t");
+static_assert(FC_CONDITION_COUNT <= 64, "a set of conditions is a uint64_t");
 
 static const struct {
     enum fc_err (*run)(const struct fc_condition_check *check);
@@ -71,9 +71,9 @@ static void keep_unknown(struct fc_board *board, uint64_t unknown, struct fc_con
 
 void fc_conditions_collect(const struct fc_condition_inputs *inputs, struct fc_conditions *out)
 {
-    struct fc_config *config = NULL;
+    struct fc_config *config = nullptr;
     uint64_t unknown = 0;
-    enum fc_err err = fc_config_load(inputs->home, &config, NULL);
+    enum fc_err err = fc_config_load(inputs->home, &config, nullptr);
     if (err == FC_E_IO || err == FC_E_NOMEM) {
         /* Without memory or file descriptors, other files may read as empty. */
         fc_conditions_add(out, FC_CONDITION_TASK_FAILING, "cannot read fedcat.yaml: %s",
@@ -102,7 +102,7 @@ enum fc_err fc_conditions_of_service(struct fc_service *service, uint64_t now_ms
     struct fc_message_status status;
     struct fc_unpack in;
     /* Call the handler of FC_VERB_HEALTH directly, without arguments, and parse its response. */
-    fc_unpack_init(&call.in, fc_span(NULL, 0));
+    fc_unpack_init(&call.in, fc_span(nullptr, 0));
     enum fc_err err = service->home ? fc_service_health(&call) : FC_E_MISSING;
     if (err == FC_OK)
         err = fc_buf_check(&call.body);
@@ -122,15 +122,15 @@ enum fc_err fc_conditions_of_service(struct fc_service *service, uint64_t now_ms
 /* Handles FC_VERB_CONDITIONS. The response holds the conditions as JSON. */
 enum fc_err fc_service_conditions(struct fc_call *call)
 {
-    struct fc_conditions conditions = {0};
-    struct fc_buf text = {0};
+    struct fc_conditions conditions = {};
+    struct fc_buf text = {};
     /* Check that the request's arguments were well-formed. */
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK)
         err = fc_conditions_of_service(call->service, call->now_ms, &conditions);
     if (err == FC_OK) {
         struct fc_json *json = fc_json_create();
-        fc_conditions_json(json, NULL, &conditions);
+        fc_conditions_json(json, nullptr, &conditions);
         err = fc_json_write(json, &text);
         fc_json_destroy(json);
     }

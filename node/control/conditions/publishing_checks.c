@@ -61,7 +61,7 @@ enum fc_err fc_conditions_check_groups(const struct fc_condition_check *check)
 {
     /* The context needs a buffer for error messages, which nothing reads here. No cache of
      * up-to-date groups is used. */
-    struct fc_error unused = {0};
+    struct fc_error unused = {};
     const struct fc_group_context context = {.replica = check->replica,
                                              .home = check->home,
                                              .board = check->board,
@@ -100,7 +100,7 @@ static void check_source(const struct fc_source *source, struct fc_conditions *o
  * the operator's. */
 enum fc_err fc_conditions_check_sources(const struct fc_condition_check *check)
 {
-    struct fc_source *sources = NULL;
+    struct fc_source *sources = nullptr;
     size_t count = 0;
     const enum fc_err err = fc_source_list(check->home, &sources, &count);
     for (size_t i = 0; i < count && err == FC_OK; i++)

@@ -21,7 +21,7 @@ void fc_claimants_append(const struct fc_ledger *ledger, const struct fc_node *n
 
 void fc_claimants_print(const struct fc_ledger *ledger, const struct fc_node *node)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     if (node->claims > 1)
         fc_claimants_append(ledger, node, &text);
     if (text.len > 0)
@@ -36,7 +36,7 @@ void fc_claimants_json(struct fc_json *json, const struct fc_ledger *ledger,
     for (uint32_t i = 0; node->claims > 1 && i < node->claims; i++) {
         struct fc_node claim;
         fc_ledger_node_claim_at(ledger, &node->key, i, &claim);
-        fc_json_hash(json, NULL, &claim.participant);
+        fc_json_hash(json, nullptr, &claim.participant);
     }
     fc_json_end(json);
 }

@@ -71,7 +71,7 @@ static enum fc_err list_memberships(struct fc_classifier *classifier)
 void fc_classifier_finish(struct fc_classifier *classifier)
 {
     free(classifier->memberships);
-    *classifier = (struct fc_classifier){0};
+    *classifier = (struct fc_classifier){};
 }
 
 static enum fc_err find_history(struct fc_classifier *classifier, const struct fc_hash *participant,
@@ -96,7 +96,7 @@ static enum fc_err set_participant(struct fc_classifier *classifier, const struc
                                    struct fc_decision *out)
 {
     struct fc_participant member;
-    struct history history = {0};
+    struct history history = {};
     out->participant = *id;
     out->is_listed = fc_ledger_participant(classifier->ledger, id, &member) == FC_OK;
     if (out->is_listed) {
@@ -116,14 +116,14 @@ static const struct fc_held *find_charter(const struct fc_ledger *ledger,
                                           const struct fc_hash *hash)
 {
     const struct fc_held *held = fc_ledger_find(ledger, hash);
-    return held && held->record.type == FC_RECORD_CHARTER ? held : NULL;
+    return held && held->record.type == FC_RECORD_CHARTER ? held : nullptr;
 }
 
 /* Whether `charter` descends from the one in force. Such a charter has not joined the chain yet,
  * because it waits for a pin or for its carry list. */
 static bool is_ahead_of_chain(const struct fc_ledger *ledger, const struct fc_held *charter)
 {
-    const struct fc_held *current = fc_ledger_charter(ledger, NULL), *ancestor = charter;
+    const struct fc_held *current = fc_ledger_charter(ledger, nullptr), *ancestor = charter;
     while (ancestor && ancestor->charter.version > current->charter.version)
         ancestor = find_charter(ledger, &ancestor->charter.previous);
     return ancestor == current && charter != current;
@@ -177,12 +177,12 @@ static void classify_charter(const struct fc_ledger *ledger, const struct fc_hel
     const struct fc_held *previous = find_charter(ledger, &charter->previous);
     out->name = charter->name;
     out->charter_version = charter->version;
-    add_signers(&held->record, charter, NULL, out);
+    add_signers(&held->record, charter, nullptr, out);
     if (previous)
         add_signers(&held->record, &previous->charter, charter, out);
 
     out->kind = charter->version == 1 ? FC_DECISION_KIND_FOUNDING : FC_DECISION_KIND_CHARTER;
-    if (fc_ledger_charter(ledger, NULL) == held)
+    if (fc_ledger_charter(ledger, nullptr) == held)
         out->status = FC_DECISION_STATUS_IN_FORCE;
     else if (fc_ledger_charter_version(ledger, charter->version) == held)
         out->status = FC_DECISION_STATUS_SUPERSEDED;
@@ -240,7 +240,7 @@ static enum fc_decision_kind later_certificate_kind(const struct fc_ledger *ledg
 static void find_changes(const struct fc_ledger *ledger, const struct fc_held *held,
                          struct history history, struct fc_decision *out)
 {
-    const struct fc_certificate *later = &held->certificate, *previous = NULL;
+    const struct fc_certificate *later = &held->certificate, *previous = nullptr;
     /* The previous certificate has the highest (g, r) among those with a lower g. */
     for (size_t i = 0; i < history.count; i++) {
         const struct fc_held *other = history.records[i];
@@ -295,7 +295,7 @@ static enum fc_err classify_certificate(struct fc_classifier *classifier,
                                         const struct fc_held *held, struct fc_decision *out)
 {
     const struct fc_certificate *certificate = &held->certificate;
-    struct history history = {0};
+    struct history history = {};
     enum fc_err err = set_participant(classifier, &certificate->participant, out);
     out->name = certificate->name;
     out->status = certificate_status(classifier->ledger, held);
@@ -410,7 +410,7 @@ static enum fc_err classify_takedown(struct fc_classifier *classifier, const str
     if (!is_rule) {
         /* Only a dispute can keep a takedown that counts from covering its content. */
         const bool covers = fc_ledger_takedown(ledger, &takedown->participant, &takedown->key,
-                                               &takedown->commitment) != NULL;
+                                               &takedown->commitment) != nullptr;
         out->kind = FC_DECISION_KIND_TAKEDOWN;
         out->status = covers ? FC_DECISION_STATUS_IN_FORCE : FC_DECISION_STATUS_DISPUTED;
     } else if (rule.kind == FC_RULE_BLOCK || rule.kind == FC_RULE_LIFT) {
@@ -472,7 +472,7 @@ static enum fc_err classify_governed(struct fc_classifier *classifier, const str
         apply_privacy(classifier, held, out);
     /* Governors' signatures on a recovery have no effect. */
     if (charter && out->kind != FC_DECISION_KIND_RECOVERY)
-        add_signers(&held->record, &charter->charter, NULL, out);
+        add_signers(&held->record, &charter->charter, nullptr, out);
     return err;
 }
 

@@ -37,8 +37,8 @@
  * nothing is shown. A record of evidence, which proves that two signed records contradict each
  * other, has the status NONE because it decides nothing. */
 #define FC_DECISION_STATUS_TABLE(X)                                                                \
-    X(NONE, NULL, NULL)                                                                            \
-    X(IN_FORCE, "in_force", NULL)                                                                  \
+    X(NONE, nullptr, nullptr)                                                                      \
+    X(IN_FORCE, "in_force", nullptr)                                                               \
     X(SUPERSEDED, "superseded", "superseded")                                                      \
     X(LAPSED, "lapsed", "does not count: earlier or rival charter")                                \
     X(DISPUTED, "disputed", "does not count while the charter is disputed")                        \

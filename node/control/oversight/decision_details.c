@@ -11,7 +11,7 @@ enum fc_err fc_decision_details_read(struct fc_replica *replica, const struct fc
     *out = (struct fc_decision_details){.key = fc_span_str("")};
     enum fc_err err = fc_received_read(replica, &held->record.hash, &out->received);
     if (err == FC_OK && held->record.type == FC_RECORD_CERTIFICATE) {
-        struct fc_imposition imposition = {0};
+        struct fc_imposition imposition = {};
         err = fc_imposition_of(replica, held, &imposition);
         out->imposed = imposition.what;
         /* Also flag a key recovery (r > 0) that the owner did not make, even if it never took
@@ -36,7 +36,7 @@ enum fc_err fc_service_decision(struct fc_call *call)
 {
     struct fc_hash hash = fc_message_get_hash(&call->in);
     struct fc_decision_details details;
-    struct fc_buf key_buf = {0};
+    struct fc_buf key_buf = {};
     enum fc_err err = fc_call_ready(call);
     if (err != FC_OK)
         return err;

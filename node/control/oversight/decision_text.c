@@ -98,7 +98,7 @@ static void put_changes(struct fc_json *json, const struct fc_decision *decision
         if (!is_open)
             fc_json_array(json, "changes");
         is_open = true;
-        fc_json_text(json, NULL, changes[i].name);
+        fc_json_text(json, nullptr, changes[i].name);
     }
     if (is_open)
         fc_json_end(json);
@@ -113,7 +113,7 @@ static void put_issuers(struct fc_json *json, const struct fc_issuer_changes *is
     fc_json_array(json, "issuers");
     for (uint32_t i = 0; i < issuers->count; i++) {
         const struct fc_issuer_change *change = &issuers->items[i];
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "change", issuer_change_names[change->kind]);
         fc_json_text(json, "name", change->issuer->name);
         fc_json_text(json, "id", change->issuer->id);
@@ -150,7 +150,7 @@ void fc_decision_json(struct fc_json *json, const struct fc_decision *decision,
         fc_json_text(json, "imposed_keys", fc_imposed_name(details->imposed));
     fc_json_array(json, "signers");
     for (uint32_t i = 0; i < decision->signer_count; i++)
-        fc_json_span(json, NULL, decision->signers[i]);
+        fc_json_span(json, nullptr, decision->signers[i]);
     fc_json_end(json);
     fc_json_end(json);
 }

@@ -71,7 +71,7 @@ static void report_missing_charter(const struct inspection *inspection,
     else if (fc_ledger_lacks_pinned_list(inspection->ledger))
         report(
             inspection, FC_FINDING_MISSING_CHARTER,
-            fc_ledger_charter(inspection->ledger, NULL)->record.hash.b,
+            fc_ledger_charter(inspection->ledger, nullptr)->record.hash.b,
             "the list of decisions that a pinned charter keeps in force has not arrived yet; the "
             "node is not ready until a peer sends it, or the charter's file is submitted here");
 }
@@ -114,7 +114,7 @@ static void report_gap(void *ctx, const struct fc_ledger_gap *gap)
     };
     const struct inspection *inspection = ctx;
     struct fc_participant member;
-    struct fc_span name = {0};
+    struct fc_span name = {};
     if (fc_ledger_participant(inspection->ledger, &gap->participant, &member) == FC_OK)
         name = member.certificate->certificate.name;
     report(inspection, FC_FINDING_RIVAL_CHARTER, gap->participant.b, "participant %.8s%s %s",
@@ -190,7 +190,7 @@ static enum fc_err report_split(const struct inspection *inspection)
 static void report_privacy_rule(const struct inspection *inspection)
 {
     const struct fc_hash federation = fc_replica_federation(inspection->replica);
-    struct fc_privacy_state state = {0};
+    struct fc_privacy_state state = {};
     bool disputed = false;
     (void)fc_ledger_charter(inspection->ledger, &disputed);
     if (inspection->home)
@@ -239,7 +239,7 @@ static enum fc_err report_imposed_keys(const struct inspection *inspection)
 
 static enum fc_err report_claimed_nodes(const struct inspection *inspection)
 {
-    struct fc_buf names = {0};
+    struct fc_buf names = {};
     enum fc_err err = FC_OK;
     struct fc_node node;
     size_t cursor = 0;
@@ -288,7 +288,7 @@ static void count_finding(void *ctx, const struct fc_finding *finding)
 void fc_findings_metrics(const struct fc_home *home, struct fc_replica *replica, uint64_t now_ms,
                          struct fc_buf *out)
 {
-    uint64_t counts[FC_FINDING_KINDS] = {0};
+    uint64_t counts[FC_FINDING_KINDS] = {};
     if (fc_findings_each(home, replica, now_ms, count_finding, counts) != FC_OK)
         return;
     fc_metric_family(out, "fedcat_governance_warnings", "gauge",

@@ -26,7 +26,7 @@ static void settlement_json(struct fc_json *json, const struct fc_settlement *se
 static void finding_json(void *ctx, const struct fc_finding *finding)
 {
     struct fc_json *json = ctx;
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "kind", fc_finding_name(finding->kind));
     fc_json_hash(json, "subject", &finding->subject);
     fc_json_text(json, "text", finding->text);
@@ -36,14 +36,14 @@ static void finding_json(void *ctx, const struct fc_finding *finding)
 enum fc_err fc_service_governance(struct fc_call *call)
 {
     struct fc_settlement settlement;
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK)
         err = fc_settling_state(call->replica, &settlement);
     if (err != FC_OK)
         return err;
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     settlement_json(json, &settlement, call->service->settle_after_ms);
     fc_json_array(json, "warnings");
     err = fc_findings_each(call->service->home, call->replica, call->now_ms, finding_json, json);

@@ -22,7 +22,7 @@ static const struct fc_held *previous_rule(const struct fc_ledger *ledger,
 {
     const uint64_t own_serial = serial_of(rule, &rule->takedown);
     const size_t count = fc_ledger_record_count(ledger);
-    const struct fc_held *best = NULL;
+    const struct fc_held *best = nullptr;
     uint64_t best_serial = 0;
     for (size_t i = 0; i < count; i++) {
         const struct fc_held *other = fc_ledger_record_at(ledger, i);
@@ -45,10 +45,10 @@ static const struct fc_held *previous_rule(const struct fc_ledger *ledger,
 static enum fc_err load_list(const struct fc_held *rule, fc_section_fetch *fetch, void *ctx,
                              struct fc_issuers *out)
 {
-    struct fc_buf data = {0};
+    struct fc_buf data = {};
     enum fc_err err = fetch(ctx, &rule->takedown.commitment, &data);
     if (err == FC_OK)
-        err = fc_issuers_parse(fc_buf_span(&data), out, NULL);
+        err = fc_issuers_parse(fc_buf_span(&data), out, nullptr);
     fc_buf_finish(&data);
     return err;
 }
@@ -84,7 +84,7 @@ enum fc_err fc_issuer_changes_read(const struct fc_ledger *ledger, const struct 
                                    fc_section_fetch *fetch, void *ctx,
                                    struct fc_issuer_changes *out)
 {
-    *out = (struct fc_issuer_changes){0};
+    *out = (struct fc_issuer_changes){};
     const struct fc_held *previous = previous_rule(ledger, rule);
     enum fc_err err = load_list(rule, fetch, ctx, &out->after);
     if (err == FC_OK && previous)
@@ -102,5 +102,5 @@ void fc_issuer_changes_finish(struct fc_issuer_changes *changes)
     free(changes->items);
     fc_issuers_finish(&changes->before);
     fc_issuers_finish(&changes->after);
-    *changes = (struct fc_issuer_changes){0};
+    *changes = (struct fc_issuer_changes){};
 }

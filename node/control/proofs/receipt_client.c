@@ -20,10 +20,10 @@ static void append_url(const char *base, const struct fc_proof *proof, struct fc
  * with "code" and "detail". */
 static enum fc_err explain_status(unsigned status, struct fc_span body, struct fc_error *error)
 {
-    struct fc_json_value *problem = NULL;
-    const bool is_json = fc_json_parse(body, &problem, NULL) == FC_OK;
-    const char *code = is_json ? fc_json_get_text(problem, "code") : NULL;
-    const char *detail = is_json ? fc_json_get_text(problem, "detail") : NULL;
+    struct fc_json_value *problem = nullptr;
+    const bool is_json = fc_json_parse(body, &problem, nullptr) == FC_OK;
+    const char *code = is_json ? fc_json_get_text(problem, "code") : nullptr;
+    const char *detail = is_json ? fc_json_get_text(problem, "detail") : nullptr;
     enum fc_err err = FC_E_DENIED;
     if (!code || !detail || !fc_text_valid(fc_span_str(detail), 1, FC_TEXT_BYTES_MAX)) {
         fc_error_set(error, err, "It returned HTTP %u, and does not seem to be a fedcat node.",
@@ -51,9 +51,9 @@ static enum fc_err download(struct fc_receipt_source *source, const struct fc_pr
                                          .accept = FC_RECEIPT_MEDIA_TYPE,
                                          .public_only = source->public_only,
                                          .public_redirects = true};
-    struct fc_fetch *fetch = NULL;
+    struct fc_fetch *fetch = nullptr;
     struct fc_fetch_head head;
-    struct fc_buf url = {0};
+    struct fc_buf url = {};
     unsigned status = 0;
     append_url(source->url, proof, &url);
     const struct fc_fetch_request request = {.url = (const char *)url.data,
@@ -98,7 +98,7 @@ static enum fc_err verify_last(const struct fc_receipt_query *query, const struc
 
 enum fc_err fc_receipts_collect(struct fc_receipt_query *query, struct fc_buf *out)
 {
-    struct fc_buf responses[FC_RECEIPTS_MAX] = {{0}}, trial = {0};
+    struct fc_buf responses[FC_RECEIPTS_MAX] = {{0}}, trial = {};
     struct fc_span receipts[FC_RECEIPTS_MAX];
     struct fc_proof proof;
     query->receipt_count = 0;

@@ -22,7 +22,7 @@ static void put_caveats(struct fc_json *json, unsigned caveats)
     fc_json_array(json, "caveats");
     for (unsigned i = 0; i < FC_CAVEATS; i++)
         if (caveats >> i & 1)
-            fc_json_text(json, NULL, fc_caveat_name((enum fc_caveat)i));
+            fc_json_text(json, nullptr, fc_caveat_name((enum fc_caveat)i));
     fc_json_end(json);
 }
 
@@ -50,7 +50,8 @@ static void put_certificate(struct fc_json *json, const struct fc_attestation *a
          * "edition" is written only if the attestation's code is more specific. */
         const struct fc_code *scheme = fc_code_without_edition(attestation->scheme);
         fc_json_text(json, "scheme", scheme->code);
-        put_text(json, "edition", scheme != attestation->scheme ? attestation->scheme->code : NULL);
+        put_text(json, "edition",
+                 scheme != attestation->scheme ? attestation->scheme->code : nullptr);
         fc_json_text(json, "text", attestation->scheme->name);
     }
     fc_json_text(json, "state",
@@ -88,7 +89,7 @@ void fc_attestations_json(struct fc_json *json, struct fc_attestations attestati
         return;
     fc_json_array(json, "attestations");
     for (uint32_t i = 0; i < attestations.count; i++) {
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_attestation_members_json(json, &attestations.items[i], now_ms);
         fc_json_end(json);
     }
@@ -97,7 +98,7 @@ void fc_attestations_json(struct fc_json *json, struct fc_attestations attestati
 
 void fc_attestations_packed_json(struct fc_json *json, struct fc_span packed, uint64_t now_ms)
 {
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     struct fc_attestations attestations;
     if (fc_attestations_unpack(packed, &arena, &attestations) == FC_OK) {
         fc_attestations_json(json, attestations, now_ms);
@@ -117,7 +118,7 @@ void fc_attested_certifications_json(struct fc_json *json, struct fc_attestation
     for (uint32_t i = 0; i < attestations.count; i++) {
         if (!fc_attestation_is_certification(&attestations.items[i]))
             continue;
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "name", attestations.items[i].scheme->name);
         put_certificate(json, &attestations.items[i], now_ms);
         fc_json_text(json, "basis", "attested");

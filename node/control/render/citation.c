@@ -13,7 +13,7 @@ static const char *text_for(const struct fc_description *description, const char
                             struct fc_desc_texts texts)
 {
     const struct fc_desc_text *text = fc_desc_text_for(texts, language, description->language);
-    return text ? text->text : NULL;
+    return text ? text->text : nullptr;
 }
 
 /* Returns the bare DOI ("10.1234/abc") within `id`, or NULL if `id` is not a DOI or a DOI's URL. */
@@ -32,7 +32,7 @@ static const char *doi_of(const char *id)
             strspn(id + len + 3, "0123456789") >= 4 && strchr(id + len, '/'))
             return id + len;
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Returns a web address of the dataset, or NULL if it has none. */
@@ -47,14 +47,14 @@ static const char *url_of(const struct fc_description *description)
         if (fc_files_is_link(description->identifiers.items[i]))
             return description->identifiers.items[i];
     if (description->distribution_count != 1)
-        return NULL;
+        return nullptr;
     return fc_files_url(description->distributions, &is_download);
 }
 
 static void put_identifier(const struct fc_description *description, struct fc_span key,
                            struct fc_buf *out)
 {
-    const char *doi = doi_of(description->node ? description->node->id : NULL);
+    const char *doi = doi_of(description->node ? description->node->id : nullptr);
     for (uint32_t i = 0; !doi && i < description->identifiers.count; i++)
         doi = doi_of(description->identifiers.items[i]);
     if (doi) {
@@ -119,7 +119,7 @@ void fc_citation_write(const struct fc_description *description, const char *lan
         publisher = text_for(description, language, description->provider.names);
     /* Only the year is cited, so the date must start with one. */
     if (date && strspn(date, "0123456789") != YEAR_DIGITS)
-        date = NULL;
+        date = nullptr;
 
     /* The publisher stands in for missing creators. With neither, the year follows the title. */
     const bool has_creators = put_creators(description, language, out);

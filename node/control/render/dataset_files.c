@@ -46,13 +46,13 @@ static const char *first_link(struct fc_desc_strings urls)
     for (uint32_t i = 0; i < urls.count; i++)
         if (fc_files_is_link(urls.items[i]))
             return urls.items[i];
-    return NULL;
+    return nullptr;
 }
 
 const char *fc_files_url(const struct fc_desc_distribution *file, bool *is_download)
 {
     const char *url = first_link(file->download_urls);
-    *is_download = url != NULL;
+    *is_download = url != nullptr;
     if (!url)
         url = first_link(file->access_urls);
     if (url || !fc_files_is_link(file->iri))
@@ -99,8 +99,8 @@ static enum fc_err list_part(struct listing *listing, struct fc_span key)
 {
     struct fc_files *files = listing->files;
     const struct fc_hash key_hash = fc_key_hash(key);
-    struct fc_buf content = {0};
-    struct fc_document part = {0};
+    struct fc_buf content = {};
+    struct fc_document part = {};
     /* Describe the part with the main entry's supplement: the statements of the entries that it
      * links to. */
     const struct fc_document_extras links = {.supplement = files->extras.supplement};
@@ -133,7 +133,7 @@ enum fc_err fc_files_list(struct fc_files *files,
                           void *ctx)
 {
     struct listing listing = {files, each, ctx, 0};
-    struct fc_buf part_keys = {0};
+    struct fc_buf part_keys = {};
     files->more = false;
     files->missing = 0;
     if (files->at.part == 0)

@@ -27,8 +27,8 @@ static void put_text(const struct writer *writer, const char *key, const char *t
 /* Writes the one text that best matches the document's own language. */
 static void put_own_text(const struct writer *writer, const char *key, struct fc_desc_texts texts)
 {
-    const struct fc_desc_text *text = fc_desc_text_for(texts, NULL, writer->language);
-    put_text(writer, key, text ? text->text : NULL);
+    const struct fc_desc_text *text = fc_desc_text_for(texts, nullptr, writer->language);
+    put_text(writer, key, text ? text->text : nullptr);
 }
 
 static void put_strings(const struct writer *writer, const char *key,
@@ -38,7 +38,7 @@ static void put_strings(const struct writer *writer, const char *key,
         return;
     fc_json_array(writer->json, key);
     for (uint32_t i = 0; i < strings.count; i++)
-        fc_json_text(writer->json, NULL, strings.items[i]);
+        fc_json_text(writer->json, nullptr, strings.items[i]);
     fc_json_end(writer->json);
 }
 
@@ -48,7 +48,7 @@ static void put_texts(const struct writer *writer, const char *key, struct fc_de
         return;
     fc_json_array(writer->json, key);
     for (uint32_t i = 0; i < texts.count; i++) {
-        fc_json_object(writer->json, NULL);
+        fc_json_object(writer->json, nullptr);
         put_text(writer, "text", texts.items[i].text);
         put_text(writer, "language", texts.items[i].language);
         fc_json_end(writer->json);
@@ -63,9 +63,9 @@ static void begin_value(const struct writer *writer, const struct fc_desc_value 
                         bool is_theme)
 {
     const struct fc_code *code = value->code;
-    fc_json_object(writer->json, NULL);
-    put_text(writer, "name", fc_desc_value_name(value, NULL, writer->language));
-    put_text(writer, "code", code ? code->code : NULL);
+    fc_json_object(writer->json, nullptr);
+    put_text(writer, "name", fc_desc_value_name(value, nullptr, writer->language));
+    put_text(writer, "code", code ? code->code : nullptr);
     put_text(writer, "iri", code && !value->iri ? code->iri : value->iri);
     if (is_theme)
         put_text(writer, "data_theme", fc_desc_data_theme(value));
@@ -110,7 +110,7 @@ static void put_agents(const struct writer *writer, const char *key, struct fc_d
         return;
     fc_json_array(writer->json, key);
     for (uint32_t i = 0; i < agents.count; i++)
-        put_agent(writer, NULL, &agents.items[i]);
+        put_agent(writer, nullptr, &agents.items[i]);
     fc_json_end(writer->json);
 }
 
@@ -140,12 +140,12 @@ static void put_certificates(const struct writer *writer, const struct fc_descri
         /* "scheme" is the general code. "edition" is written only if the certificate names a
          * particular edition of that scheme. */
         const struct fc_code *scheme =
-            certificate->scheme ? fc_code_without_edition(certificate->scheme) : NULL;
+            certificate->scheme ? fc_code_without_edition(certificate->scheme) : nullptr;
         begin_value(writer, &certificate->name, false);
-        put_text(writer, "scheme", scheme ? scheme->code : NULL);
+        put_text(writer, "scheme", scheme ? scheme->code : nullptr);
         put_text(writer, "edition",
-                 scheme != certificate->scheme ? certificate->scheme->code : NULL);
-        put_text(writer, "text", fc_desc_value_name(&certificate->name, NULL, writer->language));
+                 scheme != certificate->scheme ? certificate->scheme->code : nullptr);
+        put_text(writer, "text", fc_desc_value_name(&certificate->name, nullptr, writer->language));
         put_text(writer, "auditor", certificate->auditor);
         put_text(writer, "url", certificate->url);
         put_text(writer, "valid_from", certificate->valid_from);
@@ -156,7 +156,7 @@ static void put_certificates(const struct writer *writer, const struct fc_descri
             fc_desc_validity_name(fc_desc_certificate_state(certificate, writer->files->now_ms)));
         const struct fc_attestation *withdrawal = fc_attestations_find_withdrawal(
             about->attestations, certificate->scheme, writer->files->now_ms);
-        put_text(writer, "withdrawn_by", withdrawal ? withdrawal->issuer_name : NULL);
+        put_text(writer, "withdrawn_by", withdrawal ? withdrawal->issuer_name : nullptr);
         fc_json_end(writer->json);
     }
     fc_json_end(writer->json);
@@ -170,7 +170,7 @@ static void put_roles(const struct writer *writer, const char *key, unsigned rol
     fc_json_array(writer->json, key);
     for (unsigned role = 0; role < FC_JURISDICTION_ROLES; role++)
         if (roles & (1u << role))
-            fc_json_text(writer->json, NULL,
+            fc_json_text(writer->json, nullptr,
                          fc_jurisdiction_role_name((enum fc_jurisdiction_role)role));
     fc_json_end(writer->json);
 }
@@ -184,7 +184,7 @@ static void put_jurisdictions(const struct writer *writer,
         return;
     fc_json_array(writer->json, "jurisdictions");
     for (uint32_t i = 0; i < jurisdictions->count; i++) {
-        fc_json_object(writer->json, NULL);
+        fc_json_object(writer->json, nullptr);
         put_text(writer, "role", fc_jurisdiction_role_name(jurisdictions->items[i].role));
         put_text(writer, "country", jurisdictions->items[i].country);
         put_text(writer, "party", jurisdictions->items[i].party);
@@ -212,7 +212,7 @@ static void put_constraints(const struct writer *writer, const char *key,
     fc_json_array(writer->json, key);
     for (uint32_t i = 0; i < group->count; i++) {
         const struct fc_desc_constraint *constraint = &group->operands[i];
-        fc_json_object(writer->json, NULL);
+        fc_json_object(writer->json, nullptr);
         put_text(writer, "left", constraint->left);
         put_text(writer, "operator", constraint->relation);
         put_strings(writer, "right", constraint->right);
@@ -230,11 +230,11 @@ static void put_policies(const struct writer *writer, struct fc_desc_policies po
     fc_json_array(writer->json, "policies");
     for (uint32_t i = 0; i < policies.count; i++) {
         const struct fc_desc_policy *policy = &policies.items[i];
-        fc_json_object(writer->json, NULL);
+        fc_json_object(writer->json, nullptr);
         fc_json_bool(writer->json, "alternative", policy->alternative);
         fc_json_array(writer->json, "rules");
         for (uint32_t k = 0; k < policy->count; k++) {
-            fc_json_object(writer->json, NULL);
+            fc_json_object(writer->json, nullptr);
             put_text(writer, "kind", policy->rules[k].kind);
             put_text(writer, "action", policy->rules[k].action);
             put_constraints(writer, "constraints", &policy->rules[k].constraint);
@@ -252,7 +252,7 @@ static void put_file(void *ctx, const struct fc_desc_distribution *file)
 {
     struct writer *writer = ctx;
     bool is_download;
-    fc_json_object(writer->json, NULL);
+    fc_json_object(writer->json, nullptr);
     put_own_text(writer, "title", file->titles);
     put_text(writer, "url", fc_files_url(file, &is_download));
     fc_json_bool(writer->json, "download", is_download);
@@ -263,7 +263,7 @@ static void put_file(void *ctx, const struct fc_desc_distribution *file)
     put_values(writer, "licenses", file->licenses);
     put_strings(writer, "conditions", file->conditions);
     put_policies(writer, file->policies);
-    put_text(writer, "lifecycle", file->lifecycle ? file->lifecycle->code : NULL);
+    put_text(writer, "lifecycle", file->lifecycle ? file->lifecycle->code : nullptr);
     put_text(writer, "modified", file->modified);
     put_text(writer, "iri", file->iri);
     put_texts(writer, "titles", file->titles);
@@ -284,7 +284,7 @@ enum fc_err fc_description_files_json(struct fc_json *json, struct fc_files *fil
     fc_json_array(json, "files");
     enum fc_err err = fc_files_list(files, put_file, &writer);
     fc_json_end(json);
-    put_text(&writer, "files_next", files->more ? fc_files_cursor(files->at, cursor) : NULL);
+    put_text(&writer, "files_next", files->more ? fc_files_cursor(files->at, cursor) : nullptr);
     if (files->missing > 0)
         fc_json_uint(json, "missing_parts", files->missing);
     return err == FC_OK ? writer.err : err;
@@ -334,7 +334,7 @@ static void put_terms(const struct writer *writer, const struct fc_description *
         put_text(writer, "copied_by", about->provenance->signer);
     if (about->provenance && about->list)
         fc_list_json(writer->json, "list", &about->provenance->list,
-                     fc_list_state(about->provenance->list.check, writer->files->now_ms, NULL));
+                     fc_list_state(about->provenance->list.check, writer->files->now_ms, nullptr));
     put_flag(writer, "free", about->free);
     put_flag(writer, "personal_data", about->personal_data);
     put_certificates(writer, about);
@@ -347,7 +347,7 @@ static void put_terms(const struct writer *writer, const struct fc_description *
     put_jurisdictions(writer, &about->jurisdictions);
     put_exit_terms(writer, about);
     put_values(writer, "categories", about->categories);
-    put_text(writer, "lifecycle", about->lifecycle ? about->lifecycle->code : NULL);
+    put_text(writer, "lifecycle", about->lifecycle ? about->lifecycle->code : nullptr);
 }
 
 static void put_bbox(const struct writer *writer, const char *key, const struct fc_bbox *box)
@@ -367,13 +367,13 @@ static void put_coverage(const struct writer *writer, const struct fc_descriptio
     if (about->area_count > 1) {
         fc_json_array(writer->json, "areas");
         for (uint32_t i = 0; i < about->area_count; i++)
-            put_bbox(writer, NULL, &about->areas[i]);
+            put_bbox(writer, nullptr, &about->areas[i]);
         fc_json_end(writer->json);
     }
     if (about->period_count > 0) {
         fc_json_array(writer->json, "periods");
         for (uint32_t i = 0; i < about->period_count; i++) {
-            fc_json_object(writer->json, NULL);
+            fc_json_object(writer->json, nullptr);
             put_text(writer, "start", about->periods[i].start);
             put_text(writer, "end", about->periods[i].end);
             fc_json_end(writer->json);
@@ -397,7 +397,7 @@ enum fc_err fc_description_json(struct fc_json *json, const char *key, struct fc
 {
     const struct fc_description *about = files->about;
     const struct writer writer = {json, about->language, files, FC_OK};
-    struct fc_buf citation = {0};
+    struct fc_buf citation = {};
     fc_json_object(json, key);
     put_identity(&writer, about);
     put_terms(&writer, about);
@@ -408,7 +408,7 @@ enum fc_err fc_description_json(struct fc_json *json, const char *key, struct fc
     put_strings(&writer, "documentation", about->documentation);
     put_text(&writer, "connector", about->connector);
     enum fc_err err = fc_description_files_json(json, files);
-    fc_citation_write(about, NULL, files->key, &citation);
+    fc_citation_write(about, nullptr, files->key, &citation);
     if (citation.len > 0)
         fc_json_span(json, "citation", fc_buf_span(&citation));
     /* These say which linked entries added statements to the description, which links added none,

@@ -29,7 +29,7 @@ static void print_values(struct printer *printer, const char *label, struct fc_d
 {
     printer->label = label;
     for (uint32_t i = 0; i < values.count; i++) {
-        const char *name = fc_desc_value_name(&values.items[i], NULL, printer->language);
+        const char *name = fc_desc_value_name(&values.items[i], nullptr, printer->language);
         const char *iri = values.items[i].iri;
         begin_line(printer);
         put_text(printer, name);
@@ -61,7 +61,7 @@ static void print_licenses(struct printer *printer, struct fc_desc_values licens
         const struct fc_desc_value *license = &licenses.items[i];
         begin_line(printer);
         put_text(printer, license->iri ? license->iri
-                                       : fc_desc_value_name(license, NULL, printer->language));
+                                       : fc_desc_value_name(license, nullptr, printer->language));
         fputc('\n', printer->out);
     }
     printer->label = "license_name";
@@ -69,7 +69,7 @@ static void print_licenses(struct printer *printer, struct fc_desc_values licens
         const struct fc_desc_value *license = &licenses.items[i];
         if (license->iri && (license->code || license->labels.count > 0)) {
             begin_line(printer);
-            put_text(printer, fc_desc_value_name(license, NULL, printer->language));
+            put_text(printer, fc_desc_value_name(license, nullptr, printer->language));
             fputc('\n', printer->out);
         }
     }
@@ -93,8 +93,9 @@ static void print_contacts(struct printer *printer, struct fc_desc_agents contac
     printer->label = "contacts";
     for (uint32_t i = 0; i < contacts.count; i++) {
         const struct fc_desc_agent *agent = &contacts.items[i];
-        const struct fc_desc_text *name = fc_desc_text_for(agent->names, NULL, printer->language);
-        const char *parts[] = {name ? name->text : NULL, agent->email, agent->phone, agent->url};
+        const struct fc_desc_text *name =
+            fc_desc_text_for(agent->names, nullptr, printer->language);
+        const char *parts[] = {name ? name->text : nullptr, agent->email, agent->phone, agent->url};
         bool line_started = false;
         for (size_t k = 0; k < sizeof parts / sizeof parts[0]; k++) {
             if (!parts[k])
@@ -115,14 +116,14 @@ static void put_names(const struct printer *printer, struct fc_desc_values value
 {
     for (uint32_t i = 0; i < values.count; i++) {
         fputs(" | ", printer->out);
-        put_text(printer, fc_desc_value_name(&values.items[i], NULL, printer->language));
+        put_text(printer, fc_desc_value_name(&values.items[i], nullptr, printer->language));
     }
 }
 
 static void print_file(void *ctx, const struct fc_desc_distribution *file)
 {
     struct printer *printer = ctx;
-    const struct fc_desc_text *title = fc_desc_text_for(file->titles, NULL, printer->language);
+    const struct fc_desc_text *title = fc_desc_text_for(file->titles, nullptr, printer->language);
     bool is_download;
     const char *url = fc_files_url(file, &is_download);
     begin_line(printer);
@@ -143,7 +144,7 @@ static void print_file(void *ctx, const struct fc_desc_distribution *file)
 
 static void print_buyer_filters(const struct fc_files *files, FILE *out)
 {
-    struct fc_buf filters = {0};
+    struct fc_buf filters = {};
     if (!fc_desc_has_buyer_filters(files->about))
         return;
     fc_desc_buyer_filters(files->about, files->status, files->now_ms, &filters);
@@ -167,7 +168,7 @@ enum fc_err fc_description_print(struct fc_files *files, FILE *out)
 {
     const struct fc_description *about = files->about;
     struct printer printer = {out, about->language, ""};
-    struct fc_buf citation = {0};
+    struct fc_buf citation = {};
     print_statuses(files, out);
     print_buyer_filters(files, out);
     print_licenses(&printer, about->licenses);
@@ -186,7 +187,7 @@ enum fc_err fc_description_print(struct fc_files *files, FILE *out)
         print_contacts(&printer, about->contacts);
     printer.label = "files";
     enum fc_err err = fc_files_list(files, print_file, &printer);
-    fc_citation_write(about, NULL, files->key, &citation);
+    fc_citation_write(about, nullptr, files->key, &citation);
     if (citation.len > 0) {
         fprintf(out, "%-14s", "citation");
         fc_terminal_put_unwrapped(out, fc_buf_span(&citation));
@@ -233,6 +234,6 @@ static void print_url(void *ctx, const struct fc_desc_distribution *file)
 enum fc_err fc_description_print_urls(struct fc_files *files, FILE *out,
                                       struct fc_url_counts *counts)
 {
-    *counts = (struct fc_url_counts){0};
+    *counts = (struct fc_url_counts){};
     return fc_files_list(files, print_url, &(struct url_printer){out, counts});
 }

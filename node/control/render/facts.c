@@ -46,7 +46,8 @@ void fc_facts_json(struct fc_json *json, const struct fc_document_fact *facts, u
             else if (form == FC_FACT_TEXT)
                 fc_json_text(json, fields[field].name, facts[i].text);
             else
-                fc_json_text(json, form == FC_FACT_SAID ? facts[i].language : NULL, facts[i].text);
+                fc_json_text(json, form == FC_FACT_SAID ? facts[i].language : nullptr,
+                             facts[i].text);
 
         if (form == FC_FACT_LIST || form == FC_FACT_SAID)
             fc_json_end(json);

@@ -115,7 +115,7 @@ static struct sentence sentence_of(const struct fc_attestation *attestation)
                "to add it, or ask another issuer; see fedcat rules issuer list.";
         break;
     }
-    return (struct sentence){text, NULL};
+    return (struct sentence){text, nullptr};
 }
 
 const char *fc_label_explanation(const struct fc_attestation *attestation, uint64_t now_ms,
@@ -125,7 +125,7 @@ const char *fc_label_explanation(const struct fc_attestation *attestation, uint6
     const enum fc_attestation_state state = fc_attestation_state(attestation, now_ms);
     const struct sentence sentence = sentence_of(attestation);
     if (state == FC_ATTESTATION_CURRENT)
-        return NULL;
+        return nullptr;
     if (state == FC_ATTESTATION_NOT_YET)
         (void)snprintf(out, FC_LABEL_TEXT_BYTES, "It will count from %s.",
                        fc_date_text(fc_attestation_start_ms(attestation), date));
@@ -184,7 +184,7 @@ void fc_label_alerts_json(struct fc_json *json, const struct fc_label_alerts *al
     fc_json_array(json, "label_alerts");
     for (uint32_t i = 0; i < alerts->count; i++) {
         const struct fc_label_alert *alert = &alerts->items[i];
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_hash(json, "participant", &alert->participant);
         fc_json_text(json, "reason", fc_alert_reason_name(alert->reason));
         fc_json_text(json, "scheme", fc_code_without_edition(alert->scheme)->code);
@@ -231,7 +231,7 @@ void fc_label_losses_json(struct fc_json *json, const char *name, struct fc_labe
     fc_json_array(json, "labels");
     for (uint32_t i = 0; i < losses->named_count; i++) {
         const struct fc_label_loss *loss = &losses->named[i];
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "offer", loss->offer);
         fc_json_text(json, "text", loss->scheme);
         fc_json_text(json, "issuer_name", loss->issuer);

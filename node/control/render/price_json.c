@@ -32,7 +32,7 @@ static void put_places(struct fc_json *json, struct fc_price_places places)
         return;
     fc_json_array(json, "places");
     for (uint32_t i = 0; i < places.count; i++)
-        fc_json_text(json, NULL, places.items[i]);
+        fc_json_text(json, nullptr, places.items[i]);
     fc_json_end(json);
 }
 
@@ -45,12 +45,12 @@ static void put_tiers(struct fc_json *json, const struct fc_charge *charge)
     fc_json_array(json, "tiers");
     for (uint32_t i = 0; i < charge->tier_count; i++) {
         const struct fc_price_tier *tier = &charge->tiers[i];
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         put_text(json, "name", tier->name);
         put_text(json, "amount", tier->amount);
         put_number(json, is_of_months ? "from_month" : "from", tier->from);
         put_number(json, is_of_months ? "to_month" : "to", tier->to);
-        put_text(json, "unit", band->unit ? band->unit->code : NULL);
+        put_text(json, "unit", band->unit ? band->unit->code : nullptr);
         fc_json_end(json);
     }
     fc_json_end(json);
@@ -80,7 +80,7 @@ static void put_conditions(struct fc_json *json, const struct fc_charge *charge)
 static void put_charge(struct fc_json *json, const struct fc_charge *charge)
 {
     const struct fc_price_unit_parts *parts = &charge->parts;
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     put_text(json, "name", charge->name);
     put_text(json, "type", fc_charge_type_name(charge->type));
     put_text(json, "amount", charge->amount);
@@ -120,7 +120,7 @@ static void put_charges(struct fc_json *json, const struct fc_price_plan *plan, 
 
 static void put_plan(struct fc_json *json, const struct fc_price_plan *plan, int32_t today)
 {
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     put_text(json, "name", plan->name);
     fc_json_bool(json, "free", fc_price_plan_is_free(plan));
     put_flag(json, "trial", fc_price_plan_is_trial(plan));
@@ -158,9 +158,9 @@ void fc_prices_json(struct fc_json *json, const struct fc_description *about, ui
     char amount[FC_CHARGE_AMOUNT_BYTES];
     if (charge || about->pricing) {
         fc_json_object(json, "price");
-        put_text(json, "amount", charge ? fc_charge_amount_text(charge, amount) : NULL);
-        put_text(json, "currency", charge ? charge->currency : NULL);
-        put_text(json, "unit", charge ? charge->written_unit : NULL);
+        put_text(json, "amount", charge ? fc_charge_amount_text(charge, amount) : nullptr);
+        put_text(json, "currency", charge ? charge->currency : nullptr);
+        put_text(json, "unit", charge ? charge->written_unit : nullptr);
         put_text(json, "details", about->pricing);
         fc_json_end(json);
     }

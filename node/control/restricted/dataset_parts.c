@@ -93,7 +93,7 @@ static enum fc_err read_document(const struct planner *planner,
         return FC_OK;
     enum fc_err err = fc_replica_content(owner->context.replica, &owner->participant,
                                          &entry->op->key_hash, document_buf);
-    *document = err == FC_OK ? fc_buf_span(document_buf) : fc_span(NULL, 0);
+    *document = err == FC_OK ? fc_buf_span(document_buf) : fc_span(nullptr, 0);
     /* Treat a damaged document as empty too, because publishing or deleting the entry is how the
      * damage is removed. */
     return fc_group_error_is_fatal(err) && err != FC_E_CORRUPT ? err : FC_OK;
@@ -101,14 +101,14 @@ static enum fc_err read_document(const struct planner *planner,
 
 static bool set_has(const struct fc_hash_map *set, const struct fc_hash *hash)
 {
-    return fc_hash_map_get(set, fc_span(hash->b, sizeof hash->b)) != NULL;
+    return fc_hash_map_get(set, fc_span(hash->b, sizeof hash->b)) != nullptr;
 }
 
 static enum fc_err set_add(struct fc_hash_map *set, const struct fc_hash *hash)
 {
     if (set_has(set, hash))
         return FC_OK;
-    return fc_hash_map_add(set, fc_span(hash->b, sizeof hash->b), NULL, 0);
+    return fc_hash_map_add(set, fc_span(hash->b, sizeof hash->b), nullptr, 0);
 }
 
 /* Fills in `rewrite->requested_keys` on first use. */
@@ -497,7 +497,7 @@ static enum fc_err plan_dataset(struct planner *planner)
     const bool keeps_status = is_put && !planner->rewrite->request->author->puts_set_status;
     planner->status = keeps_status && target->status != 0 ? target->status : target->op->status;
 
-    struct fc_buf document_buf = {0};
+    struct fc_buf document_buf = {};
     struct fc_span old;
     enum fc_err err = read_document(planner, target, &document_buf, &old);
     /* Collect the parts of the old document, and then those of the new one. A withheld document was

@@ -59,7 +59,7 @@ enum fc_err fc_rewrite_put(struct fc_group_rewrite *rewrite, struct fc_span key,
         .status = FC_STATUS_ACTIVE,
     };
     bool is_owned = take_ownership(rewrite->out, document->data);
-    *document = (struct fc_buf){0};
+    *document = (struct fc_buf){};
     if (!is_owned || !set_key(rewrite->out, key, &op))
         return FC_E_NOMEM;
     content.key_hash = op.key_hash;
@@ -71,5 +71,5 @@ enum fc_err fc_rewrite_delete(struct fc_group_rewrite *rewrite, struct fc_span k
     struct fc_op op = {.kind = FC_OP_DELETE};
     if (!set_key(rewrite->out, key, &op))
         return FC_E_NOMEM;
-    return fc_rewrite_add_op(rewrite, &op, NULL);
+    return fc_rewrite_add_op(rewrite, &op, nullptr);
 }

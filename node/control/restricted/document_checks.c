@@ -29,7 +29,7 @@ enum fc_err fc_rewrite_check_order(const struct fc_group_rewrite *rewrite,
     if (!is_rates && !fc_span_contains(next, "encodedList") && !fc_span_contains(next, "eyJ"))
         return FC_OK;
 
-    struct fc_buf held = {0};
+    struct fc_buf held = {};
     struct fc_error reason;
     enum fc_err err = FC_OK;
     if (fc_replica_content(context->replica, &rewrite->owner.participant, &target->op->key_hash,
@@ -63,8 +63,8 @@ static enum fc_err check_listed(struct fc_group_rewrite *rewrite, const char *id
 
 enum fc_err fc_rewrite_check_labels(struct fc_group_rewrite *rewrite, struct fc_span document)
 {
-    struct fc_arena arena = {0};
-    struct fc_signed_credentials credentials = {0};
+    struct fc_arena arena = {};
+    struct fc_signed_credentials credentials = {};
     if (!rewrite->owner.has_index || rewrite->owner.index_err != FC_OK ||
         !fc_label_may_be_in(document))
         return FC_OK;

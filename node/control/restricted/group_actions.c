@@ -104,7 +104,7 @@ static enum fc_err check_new_name(struct fc_group_rewrite *rewrite, const char *
 /* Adds the request's members to the named group. With `is_new`, creates the group first. */
 static enum fc_err create_or_add(struct fc_group_rewrite *rewrite, const char *name, bool is_new)
 {
-    struct fc_group_draft *draft = NULL;
+    struct fc_group_draft *draft = nullptr;
     enum fc_err err;
     if (is_new) {
         err = check_new_name(rewrite, name);
@@ -137,7 +137,7 @@ static enum fc_err move_in(struct fc_group_rewrite *rewrite, const char *name)
     const struct fc_audience *audience = &rewrite->request->audience;
     const struct fc_restricted_member *moved = (const void *)audience->members;
     const size_t count = audience->member_count / 2;
-    struct fc_group_draft *draft = NULL;
+    struct fc_group_draft *draft = nullptr;
     if (audience->member_count % 2 != 0 || count >= FC_RESTRICTED_MEMBERS_MAX)
         return FC_E_ARG;
     if (rewrite->owner.has_index && fc_rewrite_use_group(rewrite, name, &draft) == FC_OK) {
@@ -172,7 +172,7 @@ static enum fc_err move_in(struct fc_group_rewrite *rewrite, const char *name)
 static enum fc_err remove_members(struct fc_group_rewrite *rewrite, const char *name)
 {
     const struct fc_audience *audience = &rewrite->request->audience;
-    struct fc_group_draft *draft = NULL;
+    struct fc_group_draft *draft = nullptr;
     enum fc_err err = fc_rewrite_use_group(rewrite, name, &draft);
     for (uint32_t i = 0; i < audience->member_count && err == FC_OK; i++) {
         struct fc_restricted_group *group = &draft->group;
@@ -272,7 +272,7 @@ static enum fc_err discard_all(struct fc_group_rewrite *rewrite)
 {
     struct fc_restricted_id index = fc_group_index_id();
     enum fc_err err = fc_replica_entries_all(rewrite->roster.replica, &rewrite->owner.participant,
-                                             NULL, discard_entry, rewrite);
+                                             nullptr, discard_entry, rewrite);
     if (err == FC_OK && rewrite->owner.has_index)
         err = fc_rewrite_delete(rewrite, fc_span_str(index.text));
     /* Neither a full delta (FC_E_CLOSED) nor a missing feed is an error. */
@@ -316,7 +316,7 @@ static enum fc_err confirm_member(struct fc_group_rewrite *rewrite)
     bool had_imposed;
     const enum fc_err err = fc_roster_confirm(&rewrite->roster, &owner->participant,
                                               audience->members, &published, &had_imposed);
-    owner->context.checks = NULL; /* the cached checks do not reflect confirmations */
+    owner->context.checks = nullptr; /* the cached checks do not reflect confirmations */
     if (err == FC_OK && !had_imposed && !is_awaited_anywhere(owner, audience->members))
         return fc_group_owner_fail(owner, FC_E_ARG,
                                    "the governors have not set this member's keys, so there is "

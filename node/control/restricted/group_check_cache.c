@@ -5,7 +5,7 @@
 void fc_group_checks_finish(struct fc_group_checks *checks)
 {
     free(checks->list);
-    *checks = (struct fc_group_checks){0};
+    *checks = (struct fc_group_checks){};
 }
 
 struct fc_group_check fc_group_check_unrestricted(struct fc_replica *replica,

@@ -67,10 +67,10 @@ enum fc_err fc_group_owner_check_index(const struct fc_group_owner *owner)
 enum fc_err fc_group_owner_entry(const struct fc_group_owner *owner, const struct fc_hash *key_hash,
                                  struct fc_entry *out)
 {
-    struct fc_buf entry_buf = {0};
+    struct fc_buf entry_buf = {};
     enum fc_err err =
         fc_replica_entry(owner->context.replica, &owner->participant, key_hash, &entry_buf, out);
-    out->key = out->media_type = fc_span(NULL, 0);
+    out->key = out->media_type = fc_span(nullptr, 0);
     fc_buf_finish(&entry_buf);
     return err;
 }
@@ -129,7 +129,7 @@ static enum fc_err decrypt_with_home_keys(struct fc_group_owner *owner,
     enum fc_err err = FC_E_DENIED;
     for (size_t i = 0; i < owner->home_keys.count && err == FC_E_DENIED; i++) {
         err = fc_restricted_group_recover(fc_buf_span(&stored->document), &stored->place,
-                                          &owner->home_keys.list[i].secret, out, NULL);
+                                          &owner->home_keys.list[i].secret, out, nullptr);
     }
     return err;
 }
@@ -137,15 +137,15 @@ static enum fc_err decrypt_with_home_keys(struct fc_group_owner *owner,
 enum fc_err fc_group_owner_load(struct fc_group_owner *owner, const struct fc_hash *key_hash,
                                 struct fc_restricted_group *out, bool *is_stale)
 {
-    struct stored_entry stored = {0};
-    *out = (struct fc_restricted_group){0};
+    struct stored_entry stored = {};
+    *out = (struct fc_restricted_group){};
     *is_stale = false;
     enum fc_err err = read_stored(owner, key_hash, &stored);
     if (err == FC_OK && !owner->has_secret_key)
         err = FC_E_DENIED;
     if (err == FC_OK)
         err = fc_restricted_group_recover(fc_buf_span(&stored.document), &stored.place,
-                                          &owner->key.secret, out, NULL);
+                                          &owner->key.secret, out, nullptr);
     /* The published reading key is not here or does not open the group, so try the earlier ones. */
     if (err == FC_E_DENIED) {
         *is_stale = true;
@@ -167,7 +167,7 @@ static const char *load_error_text(enum fc_err err)
 enum fc_err fc_group_owner_load_named(struct fc_group_owner *owner, const char *name,
                                       struct fc_restricted_group *out, bool *is_stale)
 {
-    *out = (struct fc_restricted_group){0};
+    *out = (struct fc_restricted_group){};
     enum fc_err err = fc_group_owner_check_index(owner);
     if (err != FC_OK)
         return err;
@@ -266,8 +266,8 @@ static enum fc_err load_more_group_keys(struct fc_group_owner *owner)
 enum fc_err fc_group_owner_open_offer(struct fc_group_owner *owner, const struct fc_hash *key_hash,
                                       struct fc_restricted_opened *out, const char **group)
 {
-    struct stored_entry stored = {0};
-    *out = (struct fc_restricted_opened){0};
+    struct stored_entry stored = {};
+    *out = (struct fc_restricted_opened){};
     enum fc_err err = read_stored(owner, key_hash, &stored);
 
     /* An offer does not name its group. Try the keys not tried yet; if none fits (FC_E_DENIED),
@@ -277,7 +277,7 @@ enum fc_err fc_group_owner_open_offer(struct fc_group_owner *owner, const struct
         if (tried < owner->keyring_count)
             err = fc_restricted_offer_open(fc_buf_span(&stored.document), &stored.place,
                                            owner->keyring + tried, owner->keyring_count - tried,
-                                           out, NULL);
+                                           out, nullptr);
         if (err == FC_OK)
             *group = owner->keyring_names[tried + out->key_index];
         if (err != FC_E_DENIED || owner->groups_loaded >= owner->index.member_count)

@@ -18,7 +18,7 @@
 
 enum fc_err fc_rewrite_publish_key(struct fc_group_rewrite *rewrite)
 {
-    struct fc_buf document = {0};
+    struct fc_buf document = {};
     enum fc_err err = fc_reading_key_entry_write(&rewrite->owner.key.public_key, &document);
     if (err == FC_OK) {
         err = fc_rewrite_put(rewrite, fc_span_str(FC_READING_KEY_ENTRY), FC_READING_KEY_MEDIA_TYPE,
@@ -159,7 +159,7 @@ static enum fc_err add_to_index(struct fc_group_rewrite *rewrite, const char *na
 enum fc_err fc_rewrite_new_group(struct fc_group_rewrite *rewrite, const char *name,
                                  struct fc_group_draft **out)
 {
-    struct fc_restricted_group group = {0};
+    struct fc_restricted_group group = {};
     enum fc_roster_change change;
     snprintf(group.name, sizeof group.name, "%s", name);
     enum fc_err err = fc_rewrite_ensure_reading_key(rewrite);
@@ -316,9 +316,9 @@ static enum fc_err write_group(struct fc_group_rewrite *rewrite,
                                const struct fc_restricted_id *id)
 {
     struct fc_restricted_place place = {rewrite->owner.participant, fc_span_str(id->text)};
-    struct fc_error error = {0};
+    struct fc_error error = {};
     struct fc_restricted_seed seed;
-    struct fc_buf document = {0};
+    struct fc_buf document = {};
     enum fc_err err = fc_rewrite_ensure_reading_key(rewrite);
     if (err != FC_OK)
         return err;

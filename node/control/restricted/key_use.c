@@ -58,7 +58,7 @@ static enum fc_err eliminate_offer_key(void *ctx, const struct fc_entry *entry)
 static enum fc_err scan_offers(struct search *search)
 {
     enum fc_err err =
-        fc_replica_entries_all(search->owner->context.replica, &search->owner->participant, NULL,
+        fc_replica_entries_all(search->owner->context.replica, &search->owner->participant, nullptr,
                                eliminate_offer_key, search);
     fc_buf_finish(&search->document);
     return err == FC_E_CLOSED || err == FC_E_MISSING ? FC_OK : err;

@@ -48,9 +48,9 @@ static enum fc_err put_encrypted(struct fc_group_rewrite *rewrite,
                                  const struct fc_group_draft *draft)
 {
     struct fc_restricted_place place = {rewrite->owner.participant, fc_span_str(target->id.text)};
-    struct fc_error error = {0};
+    struct fc_error error = {};
     struct fc_restricted_seed seed;
-    struct fc_buf document = {0};
+    struct fc_buf document = {};
     enum fc_err err = fc_entropy_fill(seed.b, sizeof seed.b);
     if (err == FC_OK) {
         err = fc_restricted_offer_seal(offer, &place, &draft->group.keys[0], &seed, &document,
@@ -166,7 +166,7 @@ static enum fc_err delete_or_set_status(struct fc_group_rewrite *rewrite,
     const struct fc_op *op = target->op;
     enum fc_err err = FC_OK;
     if (target->is_public)
-        err = fc_rewrite_add_op(rewrite, op, NULL);
+        err = fc_rewrite_add_op(rewrite, op, nullptr);
     if (err != FC_OK || !target->is_restricted)
         return err;
     if (op->kind == FC_OP_DELETE)
@@ -180,7 +180,7 @@ static const struct fc_content *find_content(const struct fc_author *author, con
                                              uint32_t *next)
 {
     if (op->kind != FC_OP_PUT)
-        return NULL;
+        return nullptr;
     for (uint32_t i = 0; i < author->content_count; i++) {
         uint32_t at = (*next + i) % author->content_count;
         if (fc_hash_eq(&author->contents[at].key_hash, &op->key_hash)) {
@@ -188,14 +188,14 @@ static const struct fc_content *find_content(const struct fc_author *author, con
             return &author->contents[at];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Checks that the group could be used, without creating anything. The built-in group need not
  * exist, because it is created on first use. */
 static enum fc_err check_group(struct fc_group_rewrite *rewrite, const char *name)
 {
-    struct fc_restricted_group group = {0};
+    struct fc_restricted_group group = {};
     bool is_stale;
     if (strcmp(name, FC_GROUP_OF_MEMBERS) == 0)
         return fc_group_owner_check_index(&rewrite->owner);
@@ -309,7 +309,7 @@ static enum fc_err change_parts(struct fc_group_rewrite *rewrite, const struct f
 static enum fc_err change_with_parts(struct fc_group_rewrite *rewrite,
                                      struct fc_rewrite_target *target, struct fc_group_draft *draft)
 {
-    struct fc_part_plan plan = {0};
+    struct fc_part_plan plan = {};
     enum fc_err err = fc_rewrite_look_up(rewrite, target);
     if (err == FC_OK)
         err = fc_part_plan_make(rewrite, target, &plan);
@@ -318,7 +318,7 @@ static enum fc_err change_with_parts(struct fc_group_rewrite *rewrite,
          * version. */
         struct fc_rewrite_target planned = *target;
         planned.op = &plan.entry.op;
-        planned.content = target->content ? &plan.entry.content : NULL;
+        planned.content = target->content ? &plan.entry.content : nullptr;
         err = change_entry(rewrite, &planned, draft);
     }
     if (err == FC_OK && plan.count > 0)
@@ -332,7 +332,7 @@ enum fc_err fc_rewrite_offers(struct fc_group_rewrite *rewrite)
 {
     const struct fc_author *author = rewrite->request->author;
     const char *group = rewrite->request->audience.group;
-    struct fc_group_draft *draft = NULL;
+    struct fc_group_draft *draft = nullptr;
     enum fc_err err = FC_OK;
     if (group)
         err = open_group(rewrite, group, &draft);

@@ -44,9 +44,9 @@ enum fc_err fc_roster_published_key(struct fc_replica *replica, const struct fc_
                                     struct fc_key *key)
 {
     struct fc_hash key_hash = fc_key_hash(fc_span_str(FC_READING_KEY_ENTRY));
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     struct fc_entry entry;
-    *key = (struct fc_key){0};
+    *key = (struct fc_key){};
     enum fc_err err = fc_replica_entry(replica, participant, &key_hash, &bytes, &entry);
     if (err == FC_OK) {
         fc_buf_clear(&bytes);
@@ -55,7 +55,7 @@ enum fc_err fc_roster_published_key(struct fc_replica *replica, const struct fc_
             err = FC_E_AGAIN;
     }
     if (err == FC_OK)
-        err = fc_reading_key_entry_parse(fc_buf_span(&bytes), key, NULL);
+        err = fc_reading_key_entry_parse(fc_buf_span(&bytes), key, nullptr);
     fc_buf_finish(&bytes);
     return err;
 }
@@ -121,7 +121,7 @@ enum fc_err fc_roster_fingerprint(struct fc_replica *replica, const struct fc_ho
 void fc_roster_finish(struct fc_roster *roster)
 {
     free(roster->rows);
-    roster->rows = NULL;
+    roster->rows = nullptr;
     roster->count = 0;
 }
 
@@ -135,7 +135,7 @@ static enum fc_err load_rows(struct fc_roster *roster)
     size_t count = fc_ledger_participant_count(ledger);
     struct fc_waiting_feeds waiting;
     const enum fc_err err = fc_board_waiting_feeds(roster->board, roster->home, &waiting);
-    roster->rows = err == FC_OK ? calloc(count + 1, sizeof *roster->rows) : NULL;
+    roster->rows = err == FC_OK ? calloc(count + 1, sizeof *roster->rows) : nullptr;
     if (!roster->rows) {
         free(waiting.list);
         return err == FC_OK ? FC_E_NOMEM : err;
@@ -172,7 +172,7 @@ static enum fc_err find_row(struct fc_roster *roster, const struct fc_hash *part
                             enum fc_reader_state *state, struct fc_key *key)
 {
     *state = FC_READER_UNKNOWN;
-    *key = (struct fc_key){0};
+    *key = (struct fc_key){};
     enum fc_err err = load_rows(roster);
     if (err != FC_OK)
         return err;
@@ -298,7 +298,7 @@ enum fc_err fc_roster_find(struct fc_roster *roster, const struct fc_hash *provi
                                   &(struct consent){.home = roster->home, .provider = provider});
     if (err != FC_OK) {
         *state = FC_READER_UNCONFIRMED;
-        *key = (struct fc_key){0};
+        *key = (struct fc_key){};
     }
     return err == FC_E_DENIED ? FC_OK : err;
 }
@@ -307,7 +307,7 @@ struct fc_restricted_member *fc_roster_find_group_member(const struct fc_restric
                                                          const struct fc_hash *participant)
 {
     if (group->member_count == 0)
-        return NULL;
+        return nullptr;
     return bsearch(participant, group->members, group->member_count, sizeof *group->members,
                    fc_compare_hashes);
 }
@@ -360,7 +360,7 @@ enum fc_err fc_roster_update(struct fc_roster *roster, const struct fc_hash *pro
         if (fc_roster_is_awaited(member) && state != FC_READER_READS)
             continue;
         if (fc_roster_is_awaited(member))
-            member->reading_key = (struct fc_key){0};
+            member->reading_key = (struct fc_key){};
         /* The member's key has changed. A zero key means no access. A change from zero only adds a
          * reader. Any other change takes access away from the old key, so it counts as shrinking,
          * which takes precedence over `grew` below. */

@@ -20,7 +20,7 @@ enum fc_err fc_restricted_check_allowed(const struct fc_group_context *context)
     /* A rule is stored in the form of a takedown record. Its `commitment` is the hash of a
      * manifest, which in turn lists the hashes of the section's data. Compute that hash for the
      * data "forbid", and compare. */
-    struct fc_buf manifest = {0};
+    struct fc_buf manifest = {};
     enum fc_err err = fc_manifest_write(fc_span_str(fc_restricted_rule_data(true)), &manifest);
     const struct fc_hash forbidding = fc_piece_hash(fc_buf_span(&manifest));
     fc_buf_finish(&manifest);

@@ -9,8 +9,6 @@
 #ifndef FC_NODE_CONTROL_RESTRICTED_RESTRICTED_RULE_H
 #define FC_NODE_CONTROL_RESTRICTED_RESTRICTED_RULE_H
 
-#include <stdbool.h>
-
 #include "store/util/err.h"
 
 #define FC_RESTRICTED_SECTION "restricted"

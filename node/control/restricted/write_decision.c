@@ -12,7 +12,7 @@ void fc_encrypted_batch_finish(struct fc_encrypted_batch *batch)
     free(batch->owned);
     free(batch->ops);
     free(batch->contents);
-    *batch = (struct fc_encrypted_batch){0};
+    *batch = (struct fc_encrypted_batch){};
 }
 
 void fc_encrypted_batch_abandon(const struct fc_encrypted_batch *batch, const struct fc_home *home,
@@ -123,8 +123,8 @@ static enum fc_err detect_lost_index(struct fc_group_rewrite *rewrite)
     if (out->is_checked || !needs_index)
         return FC_OK;
 
-    enum fc_err err = fc_replica_entries_all(owner->context.replica, &owner->participant, NULL,
-                                             stop_at_offer, NULL);
+    enum fc_err err = fc_replica_entries_all(owner->context.replica, &owner->participant, nullptr,
+                                             stop_at_offer, nullptr);
     out->is_checked = err == FC_OK;
     /* The scan has three normal results:
      * - FC_OK: the feed has no restricted offers.
@@ -190,7 +190,7 @@ enum fc_err fc_write_decide(const struct fc_group_context *context,
                    .now_ms = context->now_ms},
         .ops_max = ops_max_of(context->replica, participant),
     };
-    *out = (struct fc_encrypted_batch){0};
+    *out = (struct fc_encrypted_batch){};
 
     enum fc_err err = fc_group_owner_open(context, participant, &rewrite.owner);
     if (err == FC_OK)
@@ -220,7 +220,7 @@ enum fc_err fc_encrypted_entry(const struct fc_group_context *context,
                                struct fc_entry *out)
 {
     struct fc_group_owner owner;
-    struct fc_restricted_opened opened = {0};
+    struct fc_restricted_opened opened = {};
     const char *group;
     enum fc_err err = fc_group_owner_open(context, participant, &owner);
     if (err == FC_OK && (!owner.has_index || owner.index_err != FC_OK))

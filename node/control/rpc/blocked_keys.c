@@ -43,7 +43,7 @@ static enum fc_err list_block(void *ctx, const struct fc_ruling *ruling)
 {
     struct listing *listing = ctx;
     const struct fc_takedown *takedown = &ruling->held->takedown;
-    struct fc_buf entry_buf = {0};
+    struct fc_buf entry_buf = {};
     struct fc_entry entry;
     enum fc_err err = fc_replica_entry(listing->replica, &takedown->participant, &takedown->key,
                                        &entry_buf, &entry);
@@ -73,7 +73,7 @@ static enum fc_err list_blocks(struct listing *listing, const struct fc_hash *on
                                const struct fc_home *home)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(listing->replica);
-    struct fc_local_members hosted = {0};
+    struct fc_local_members hosted = {};
     enum fc_err err = home ? fc_local_members_hosted(home, ledger, &hosted) : FC_OK;
     const size_t count = home ? hosted.count : fc_ledger_participant_count(ledger);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
@@ -98,12 +98,12 @@ enum fc_err fc_service_blocks(struct fc_call *call)
     struct listing listing = {.replica = call->replica, .page = {.call = call, .max = UINT16_MAX}};
     struct fc_hash participant;
     const struct fc_hash *only =
-        fc_message_get_hash_or_nil(&call->in, &participant) ? &participant : NULL;
+        fc_message_get_hash_or_nil(&call->in, &participant) ? &participant : nullptr;
     bool hosted = fc_unpack_uint(&call->in, 1) == 1;
     listing.skip = fc_unpack_uint(&call->in, UINT64_MAX);
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK && (!hosted || call->service->home))
-        err = list_blocks(&listing, only, hosted ? call->service->home : NULL);
+        err = list_blocks(&listing, only, hosted ? call->service->home : nullptr);
     return fc_page_end(&listing.page, err);
 }
 
@@ -112,7 +112,7 @@ enum fc_err fc_blocked_entries(struct fc_replica *replica, const struct fc_home 
                                uint64_t *count)
 {
     struct listing listing = {.replica = replica};
-    const enum fc_err err = home ? list_blocks(&listing, NULL, home) : FC_OK;
+    const enum fc_err err = home ? list_blocks(&listing, nullptr, home) : FC_OK;
     *count = err == FC_OK ? listing.blocked_entries : 0;
     return err;
 }
@@ -160,7 +160,7 @@ static enum fc_err put_if_covered(void *ctx, const struct fc_entry *entry)
                   !fc_hash_eq(&subject, &entry->key_hash);
     else
         covered = fc_ledger_block(ledger, &covered_listing->participant, entry->key,
-                                  &entry->key_hash) != NULL;
+                                  &entry->key_hash) != nullptr;
     if (!covered)
         return FC_OK;
     return put_entry(covered_listing, entry);
@@ -174,12 +174,13 @@ enum fc_err fc_service_covered(struct fc_call *call)
 {
     struct covered_listing covered_listing = {.page = {.call = call, .max = UINT16_MAX}};
     struct fc_hash key_hash, last;
-    struct fc_buf entry_buf = {0};
+    struct fc_buf entry_buf = {};
     struct fc_entry entry;
     covered_listing.participant = fc_message_get_hash(&call->in);
-    covered_listing.dataset = fc_message_get_hash_or_nil(&call->in, &key_hash) ? &key_hash : NULL;
+    covered_listing.dataset =
+        fc_message_get_hash_or_nil(&call->in, &key_hash) ? &key_hash : nullptr;
     bool scan = fc_unpack_uint(&call->in, 1) == 1;
-    const struct fc_hash *after = fc_message_get_hash_or_nil(&call->in, &last) ? &last : NULL;
+    const struct fc_hash *after = fc_message_get_hash_or_nil(&call->in, &last) ? &last : nullptr;
 
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK && (scan || !covered_listing.dataset)) {

@@ -71,8 +71,8 @@ static uint32_t warnings_of_document(const char *lifecycle, const char *valid_fr
 uint32_t fc_warnings_of_description(const struct fc_description *about, uint64_t now_ms)
 {
     return bit_named(fc_service_status_warning(about->service_status)) |
-           warnings_of_document(about->lifecycle ? about->lifecycle->code : NULL, about->valid_from,
-                                about->valid_until, now_ms);
+           warnings_of_document(about->lifecycle ? about->lifecycle->code : nullptr,
+                                about->valid_from, about->valid_until, now_ms);
 }
 
 uint32_t fc_warnings_of_hit(struct fc_replica *replica, const struct fc_query_hit *hit,
@@ -101,6 +101,6 @@ void fc_warnings_json(struct fc_json *json, uint32_t warnings)
     fc_json_array(json, "warnings");
     for (unsigned i = 0; i < FC_WARNINGS; i++)
         if (warnings & (1U << i))
-            fc_json_text(json, NULL, fc_warnings[i].name);
+            fc_json_text(json, nullptr, fc_warnings[i].name);
     fc_json_end(json);
 }

@@ -18,22 +18,22 @@
     X(ENDED, "ended", false, "flag.ended")                                                         \
     X(REVOKED, "revoked", true, "flag.revoked")                                                    \
     X(HIDDEN, "hidden", false, "flag.hidden")                                                      \
-    X(MISSING, "missing", false, NULL)                                                             \
-    X(REFUSED, "refused", true, NULL)                                                              \
+    X(MISSING, "missing", false, nullptr)                                                          \
+    X(REFUSED, "refused", true, nullptr)                                                           \
     X(CONTESTED, "contested", true, "flag.contested_text")                                         \
     X(FROZEN, "frozen", false, "flag.frozen")                                                      \
     X(RETIRED, "retired", false, "flag.lifecycle")                                                 \
     X(WITHDRAWN, "withdrawn", false, "flag.lifecycle")                                             \
     X(OBSOLETE, "obsolete", false, "flag.lifecycle")                                               \
     X(DISCONTINUED, "discontinued", false, "flag.lifecycle")                                       \
-    X(EXPIRED, "expired", false, NULL)                                                             \
-    X(NOT_YET_VALID, "not_yet_valid", false, NULL)                                                 \
+    X(EXPIRED, "expired", false, nullptr)                                                          \
+    X(NOT_YET_VALID, "not_yet_valid", false, nullptr)                                              \
     X(INVALID_SIGNATURE, "invalid_signature", true, "flag.invalid_signature")                      \
     X(SUSPENDED, "suspended", true, "signature.suspended")                                         \
     X(CREDENTIAL_REVOKED, "credential_revoked", true, "signature.revoked")                         \
     X(IMPOSED_KEYS, "imposed_keys", true, "flag.imposed_keys")                                     \
     X(IMPOSED_KEYS_EARLIER, "imposed_keys_earlier", false, "flag.imposed_keys_earlier")            \
-    X(UNAVAILABLE, "unavailable", false, NULL)                                                     \
+    X(UNAVAILABLE, "unavailable", false, nullptr)                                                  \
     X(LIFTED, "lifted", false, "withheld.lifted_text")
 
 enum fc_warning {

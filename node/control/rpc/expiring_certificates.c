@@ -8,7 +8,7 @@
 
 struct fc_key *fc_service_feed_keys(const struct fc_home *home, size_t *count)
 {
-    char **names = NULL;
+    char **names = nullptr;
     size_t name_count = 0;
     *count = 0;
     if (fc_home_keys(home, "feed", &names, &name_count) != FC_OK)
@@ -26,7 +26,7 @@ struct fc_key *fc_service_feed_keys(const struct fc_home *home, size_t *count)
 uint64_t fc_service_endings(const struct fc_service *service, uint64_t now_ms,
                             struct fc_message_ending out[FC_MESSAGE_ENDINGS_MAX])
 {
-    struct fc_local_members hosted = {0};
+    struct fc_local_members hosted = {};
     uint64_t found = 0;
     if (service->home && fc_local_members_hosted(service->home, fc_replica_ledger(service->replica),
                                                  &hosted) != FC_OK)

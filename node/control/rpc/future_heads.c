@@ -28,6 +28,6 @@ static enum fc_err check_feed(void *ctx, const struct fc_feed *feed)
 enum fc_err fc_held_back(struct fc_replica *replica, uint64_t now_ms, struct fc_held_back *out)
 {
     struct scan scan = {now_ms, out};
-    *out = (struct fc_held_back){0};
+    *out = (struct fc_held_back){};
     return fc_replica_feeds(replica, check_feed, &scan);
 }

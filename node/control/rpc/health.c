@@ -25,7 +25,7 @@ struct fc_health fc_health_of(const struct fc_service *service)
  * all zero if the node is stopped. */
 static struct fc_core_status core_status(const struct fc_service *service)
 {
-    struct fc_core_status core = {0};
+    struct fc_core_status core = {};
     if (service->snapshot)
         core = service->snapshot->core;
     else if (service->core)
@@ -106,7 +106,7 @@ enum fc_err fc_service_metrics(struct fc_call *call)
 
 void fc_health_get_basic_status(struct fc_unpack *in, struct fc_message_status *out)
 {
-    struct fc_health health = {0};
+    struct fc_health health = {};
     fc_unpack_array(in, 8, 8);
     health.membership = (enum fc_membership)fc_unpack_uint(in, FC_MEMBERSHIP_REVOKED);
     health.expects_peers = fc_unpack_uint(in, 1) == 1;

@@ -37,7 +37,7 @@ static void check_participant(struct search *search, const struct fc_certificate
     const struct fc_hash *id = &certificate->participant;
     struct fc_key key;
     enum fc_err lookup_err = fc_roster_published_key(search->replica, id, &key);
-    char *path = lookup_err == FC_OK ? fc_reading_key_path(search->home, id, &key) : NULL;
+    char *path = lookup_err == FC_OK ? fc_reading_key_path(search->home, id, &key) : nullptr;
     bool has_reading_key = path && access(path, F_OK) == 0;
     free(path);
 
@@ -64,7 +64,7 @@ enum fc_err fc_key_gaps_each(const struct fc_home *home, struct fc_replica *repl
                              fc_key_gap_visitor *visit, void *ctx)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(replica);
-    const struct fc_held *charter = fc_ledger_charter(ledger, NULL);
+    const struct fc_held *charter = fc_ledger_charter(ledger, nullptr);
     struct search search = {.replica = replica, .home = home, .visit = visit, .ctx = ctx};
     enum fc_err err = fc_key_set_load(search.home, FC_KEY_FEED, &search.feed);
     if (err == FC_OK)
@@ -72,7 +72,7 @@ enum fc_err fc_key_gaps_each(const struct fc_home *home, struct fc_replica *repl
     if (err == FC_OK)
         err = fc_key_set_load(search.home, FC_KEY_GOVERNOR, &search.governor);
 
-    struct fc_local_members members = {0};
+    struct fc_local_members members = {};
     if (err == FC_OK)
         err = fc_local_members_add(&members, ledger, &search.feed);
     if (err == FC_OK)
@@ -110,7 +110,7 @@ static void pack_gap(void *ctx, enum fc_key_gap gap, const uint8_t id[32], struc
 
 enum fc_err fc_service_key_gaps(struct fc_call *call)
 {
-    struct fc_page list = {0};
+    struct fc_page list = {};
     enum fc_err err = call->service->home ? fc_call_ready(call) : FC_E_MISSING;
     if (err == FC_OK)
         err = fc_key_gaps_each(call->service->home, call->replica, pack_gap, &list);

@@ -23,7 +23,7 @@ static void put_problem(void *ctx, const struct fc_key_problem *problem)
 
 enum fc_err fc_service_key_problems(struct fc_call *call)
 {
-    struct problem_list list = {0};
+    struct problem_list list = {};
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK)
         err = fc_key_problems_each(call->service->home, call->replica, put_problem, &list);

@@ -39,8 +39,8 @@ enum fc_err fc_service_extras(struct fc_call *call)
     const struct fc_hash participant = fc_message_get_hash(&call->in);
     const struct fc_hash key_hash = fc_message_get_hash(&call->in);
     const bool with_provenance = call->arguments > 2 && fc_unpack_uint(&call->in, 1) == 1;
-    struct fc_offer_extras extras = {0};
-    struct fc_buf content = {0};
+    struct fc_offer_extras extras = {};
+    struct fc_buf content = {};
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK)
         err = fc_offer_extras_get(call->replica, &participant, &key_hash, &extras);

@@ -20,7 +20,7 @@ enum fc_err fc_service_ruleset(struct fc_call *call)
 
 enum fc_err fc_service_piece(struct fc_call *call)
 {
-    struct fc_buf piece = {0};
+    struct fc_buf piece = {};
     struct fc_hash hash = fc_message_get_hash(&call->in);
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK)

@@ -47,7 +47,7 @@ static void describe_certificates(const struct fc_service *service, uint64_t now
 
 static enum fc_err describe_store(struct fc_replica *replica, struct fc_message_status *status)
 {
-    struct fc_index_progress indexed = {0};
+    struct fc_index_progress indexed = {};
     struct fc_arrival_mark mark = fc_replica_arrival_mark(replica);
     enum fc_err err = fc_replica_digest(replica, &status->digest);
     if (err == FC_OK)
@@ -72,7 +72,7 @@ static struct fc_span operator_name(const struct fc_ledger *ledger, const struct
         fc_ledger_participant(ledger, &node.participant, &owner) == FC_OK) {
         return owner.certificate->certificate.name;
     }
-    return fc_span(NULL, 0);
+    return fc_span(nullptr, 0);
 }
 
 static void describe_network(const struct fc_ledger *ledger, const struct fc_snapshot *snapshot,
@@ -130,7 +130,7 @@ static enum fc_err answer_from_snapshot(struct fc_call *call,
                                         enum fc_err (*answer)(struct fc_call *call,
                                                               const struct fc_snapshot *current))
 {
-    struct fc_snapshot current = {0};
+    struct fc_snapshot current = {};
     const struct fc_snapshot *published = call->service->snapshot;
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK && !published)
@@ -169,7 +169,7 @@ static enum fc_err list_peers(struct fc_call *call, const struct fc_snapshot *sn
         struct fc_participant owner;
         if (fc_ledger_node(ledger, &peer.info.key, &node) == FC_OK) {
             peer.info.participant = node.participant;
-            peer.endpoint = node.endpoint_count ? node.endpoints[0] : fc_span(NULL, 0);
+            peer.endpoint = node.endpoint_count ? node.endpoints[0] : fc_span(nullptr, 0);
             if (fc_ledger_participant(ledger, &node.participant, &owner) == FC_OK)
                 peer.name = owner.certificate->certificate.name;
         }
@@ -203,7 +203,7 @@ static void put_own_revocation(struct fc_call *call)
 enum fc_err fc_service_bootstrap_report(struct fc_call *call)
 {
     const struct fc_service *service = call->service;
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     enum fc_err err = fc_call_ready(call);
     if (err != FC_OK)
         return err;
@@ -222,7 +222,7 @@ enum fc_err fc_service_bootstrap_report(struct fc_call *call)
 
 enum fc_err fc_service_ports(struct fc_call *call)
 {
-    struct fc_buf ports = {0};
+    struct fc_buf ports = {};
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK)
         err = fc_listening_ports(&ports);
@@ -235,7 +235,7 @@ enum fc_err fc_service_ports(struct fc_call *call)
 /* Handles TRANSFER, which reports how much of the catalogue has been received. */
 enum fc_err fc_service_transfer(struct fc_call *call)
 {
-    struct fc_core_transfer transfer = {0};
+    struct fc_core_transfer transfer = {};
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK && call->service->core)
         err = fc_core_get_transfer(call->service->core, &transfer);

@@ -52,7 +52,7 @@ enum fc_err fc_snapshot_make(const struct fc_service *service, struct fc_snapsho
 void fc_snapshot_finish(struct fc_snapshot *snapshot)
 {
     free(snapshot->peers);
-    *snapshot = (struct fc_snapshot){0};
+    *snapshot = (struct fc_snapshot){};
 }
 
 /* -- sharing with other threads ---------------------------------------------------------------- */
@@ -60,8 +60,8 @@ void fc_snapshot_finish(struct fc_snapshot *snapshot)
 enum fc_err fc_snapshots_create(struct fc_snapshots **out)
 {
     struct fc_snapshots *snapshots = calloc(1, sizeof *snapshots);
-    *out = NULL;
-    if (!snapshots || pthread_mutex_init(&snapshots->mutex, NULL) != 0) {
+    *out = nullptr;
+    if (!snapshots || pthread_mutex_init(&snapshots->mutex, nullptr) != 0) {
         free(snapshots);
         return FC_E_NOMEM;
     }
@@ -122,7 +122,7 @@ struct fc_gate fc_snapshots_gate(struct fc_snapshots *snapshots)
 static enum fc_err copy_snapshot(const struct fc_snapshot *from, struct fc_snapshot *to)
 {
     *to = *from;
-    to->peers = NULL;
+    to->peers = nullptr;
     to->peer_cap = 0;
     enum fc_err err = reserve_peers(to, from->peer_count);
     if (err == FC_OK && from->peer_count > 0)
@@ -134,7 +134,7 @@ enum fc_err fc_snapshots_copy_latest(struct fc_snapshots *snapshots, uint64_t no
                                      uint64_t age_us_max, struct fc_service *service,
                                      struct fc_snapshot *snapshot)
 {
-    *snapshot = (struct fc_snapshot){0};
+    *snapshot = (struct fc_snapshot){};
     pthread_mutex_lock(&snapshots->mutex);
     bool fresh = snapshots->published_us > 0 && now_us < snapshots->published_us + age_us_max;
     enum fc_err err = FC_E_AGAIN;

@@ -10,7 +10,7 @@ enum fc_err fc_verdicts_report_source(struct fc_replica *replica, const struct f
                                       const struct fc_source *source, uint32_t rows, bool wait,
                                       struct fc_buf *out)
 {
-    struct fc_buf hashes = {0};
+    struct fc_buf hashes = {};
     enum fc_err err = fc_source_keys_read(home, source->name, FC_SOURCE_KEYS, &hashes);
     const struct fc_span keys = fc_buf_span(&hashes);
     struct fc_verdict_scope scope = {.keys = &keys, .rows = rows};
@@ -44,7 +44,7 @@ static enum fc_err put_json(struct fc_call *call, enum fc_err err, struct fc_buf
  * `false` for `wait`, so they fail with FC_E_AGAIN while the rules are being loaded. */
 enum fc_err fc_service_verdict(struct fc_call *call)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     struct fc_hash participant = fc_message_get_hash(&call->in);
     struct fc_hash key_hash = fc_message_get_hash(&call->in);
     enum fc_err err = fc_call_ready(call);
@@ -74,8 +74,8 @@ static enum fc_err report_source(struct fc_call *call, struct fc_span name, uint
 /* Handles VIOLATIONS, which reports on the entries of either a participant or a source. */
 enum fc_err fc_service_violations(struct fc_call *call)
 {
-    struct fc_verdict_scope scope = {0};
-    struct fc_buf text = {0};
+    struct fc_verdict_scope scope = {};
+    struct fc_buf text = {};
     bool of_participant = fc_message_get_hash_or_nil(&call->in, &scope.participant);
     struct fc_span source = fc_unpack_str(&call->in, FC_SOURCE_URL_BYTES_MAX);
     scope.rows = (uint32_t)fc_unpack_uint(&call->in, FC_VERDICT_REPORT_ROWS_MAX);

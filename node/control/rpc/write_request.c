@@ -84,7 +84,7 @@ enum fc_verb fc_write_pack(const struct fc_write *write, struct fc_buf *argument
 enum fc_err fc_write_run(struct fc_service *service, const struct fc_write *write, uint64_t now_ms,
                          enum fc_err *code)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     struct fc_write unattended = *write;
     unattended.is_unattended = true;
     const enum fc_verb verb = fc_write_pack(&unattended, &arguments);

@@ -133,7 +133,7 @@ static void log_changes(struct fc_condition_watch *watch, const struct fc_condit
 /* Chat services render "text" as markup, so it contains only the conditions' fixed sentences. */
 static void write_text(const struct fc_condition_watch *watch, struct fc_json *json)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     fc_buf_format(&text, "fedcat node %.12s:", fc_hex_of(&watch->node_key));
     for (enum fc_condition i = 0; i < FC_CONDITION_COUNT; i++) {
         const struct fc_condition_info *info = fc_condition_info(i);
@@ -152,7 +152,7 @@ static enum fc_err build_notice(const struct fc_condition_watch *watch,
     struct fc_pending_summary pending;
     fc_pending_summary_read(watch->home, &pending);
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "event", "conditions");
     write_text(watch, json);
     fc_json_hash(json, "federation", &watch->federation);
@@ -170,7 +170,7 @@ static enum fc_err build_notice(const struct fc_condition_watch *watch,
     fc_json_array(json, "resolved");
     for (enum fc_condition i = 0; i < FC_CONDITION_COUNT; i++)
         if (watch->history.records[i].due_count == 0 && watch->history.records[i].sent_count > 0)
-            fc_json_text(json, NULL, fc_condition_info(i)->name);
+            fc_json_text(json, nullptr, fc_condition_info(i)->name);
     fc_json_end(json);
     fc_json_end(json);
     const enum fc_err err = fc_json_write(json, out);
@@ -257,7 +257,7 @@ static void add_kept(const struct fc_condition_history *history, struct fc_condi
 static void run_check(void *ctx)
 {
     struct fc_condition_watch *watch = ctx;
-    struct fc_conditions conditions = {0};
+    struct fc_conditions conditions = {};
     const uint64_t begun_us = fc_clock_mono_us();
     const uint64_t cpu_us = fc_clock_thread_us();
     const enum fc_err err = collect_conditions(watch, &conditions);
@@ -300,6 +300,6 @@ void fc_condition_watch_start(struct fc_condition_watch *watch, const struct fc_
     static const struct fc_call_kind kind = {"conditions", FC_THREAD_READER};
     const char *webhook = config->governance.webhook;
     free(watch->webhook);
-    watch->webhook = webhook && webhook[0] ? strdup(webhook) : NULL;
+    watch->webhook = webhook && webhook[0] ? strdup(webhook) : nullptr;
     fc_call_start(&watch->call, &kind, run_check, watch);
 }

@@ -29,7 +29,7 @@ static enum fc_delivery_result classify_response(struct fc_delivery *delivery,
     bool stale = code && strcmp(code, fc_err_name(FC_E_STALE)) == 0;
     /* The status alone proves nothing, because a proxy's login page also has status 200. Look for
      * the member that a node's response has. */
-    bool confirmed = fc_json_get(answer, request->finished ? "record" : "application") != NULL;
+    bool confirmed = fc_json_get(answer, request->finished ? "record" : "application") != nullptr;
     if ((status / 100 == 2 && confirmed) || (request->finished && stale))
         return FC_DELIVERY_ACCEPTED;
     /* Every error response of a fedcat node has a code and a detail, so one without them is from
@@ -62,9 +62,9 @@ static enum fc_delivery_result classify_response(struct fc_delivery *delivery,
 static void send_record(struct fc_delivery *delivery, struct fc_fetch *fetch,
                         struct fc_delivery_request *request)
 {
-    struct fc_buf body = {0};
-    struct fc_json_value *answer = NULL;
-    struct fc_error error = {0};
+    struct fc_buf body = {};
+    struct fc_json_value *answer = nullptr;
+    struct fc_error error = {};
     unsigned status = 0;
     struct fc_fetch_head head;
     /* With `secret_header`, the value of `authorization` is sent in that header instead. Here it
@@ -77,8 +77,8 @@ static void send_record(struct fc_delivery *delivery, struct fc_fetch *fetch,
     enum fc_err err = fc_fetch_ask(fetch, &post, &body, &head, &status, &error);
     fc_error_copy_text(&error, delivery->failure, sizeof delivery->failure);
     if (err == FC_OK) {
-        bool is_json = fc_json_parse(fc_buf_span(&body), &answer, NULL) == FC_OK;
-        request->result = classify_response(delivery, request, status, is_json ? answer : NULL);
+        bool is_json = fc_json_parse(fc_buf_span(&body), &answer, nullptr) == FC_OK;
+        request->result = classify_response(delivery, request, status, is_json ? answer : nullptr);
     } else if (!delivery->failure[0]) {
         snprintf(delivery->failure, sizeof delivery->failure, "%s", fc_err_text(err));
     }
@@ -88,10 +88,11 @@ static void send_record(struct fc_delivery *delivery, struct fc_fetch *fetch,
 
 static void send_notice(struct fc_delivery *delivery, struct fc_fetch *fetch)
 {
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     unsigned status = 0;
-    enum fc_err err = fc_fetch_post(fetch, delivery->requests[0].url, "application/json",
-                                    fc_buf_span(&delivery->requests[0].body), &body, &status, NULL);
+    enum fc_err err =
+        fc_fetch_post(fetch, delivery->requests[0].url, "application/json",
+                      fc_buf_span(&delivery->requests[0].body), &body, &status, nullptr);
     fc_buf_finish(&body);
     if (status / 100 == 2)
         for (uint32_t i = 0; i < delivery->count; i++)
@@ -111,7 +112,7 @@ static void run_delivery(void *ctx)
                                          .accept = "application/json",
                                          .public_redirects = true,
                                          .stop = delivery->stop};
-    struct fc_fetch *fetch = NULL;
+    struct fc_fetch *fetch = nullptr;
     enum fc_err err = fc_fetch_create(&setup, &fetch);
     if (err != FC_OK)
         snprintf(delivery->failure, sizeof delivery->failure, "%s", fc_err_text(err));

@@ -29,7 +29,7 @@ static struct fc_destination_item *find_item(const struct fc_destination *destin
     for (size_t i = 0; i < destination->item_count; i++)
         if (fc_hash_eq(&destination->items[i].version, version))
             return &destination->items[i];
-    return NULL;
+    return nullptr;
 }
 
 /* Returns NULL when out of memory, and the item is then sent again. */
@@ -48,7 +48,7 @@ static void read_retry(const struct fc_json_value *value, struct fc_retry *retry
 {
     if (fc_json_get_uint(value, "failures", &retry->failures) != FC_OK ||
         fc_json_get_uint(value, "retry_ms", &retry->at_ms) != FC_OK)
-        *retry = (struct fc_retry){0};
+        *retry = (struct fc_retry){};
 }
 
 static void write_retry(struct fc_json *json, const struct fc_retry *retry)
@@ -85,7 +85,7 @@ struct fc_destination *fc_destination_create(const struct fc_home *home,
     if (!destination || !copy) {
         free(destination);
         free(copy);
-        return NULL;
+        return nullptr;
     }
     uint8_t tag = (uint8_t)role;
     destination->role = role;
@@ -115,14 +115,14 @@ enum fc_err fc_destination_save(struct fc_destination *destination, const struct
     if (!destination->unsaved)
         return FC_OK;
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     write_retry(json, &destination->retry);
     fc_json_uint(json, "recoveries", destination->recoveries);
     fc_json_text(json, "failure", destination->failure);
     fc_json_text(json, "refusal", destination->refusal);
     fc_json_array(json, "items");
     for (size_t i = 0; i < destination->item_count; i++) {
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_hash(json, "version", &destination->items[i].version);
         write_retry(json, &destination->items[i].retry);
         fc_json_end(json);
@@ -153,7 +153,7 @@ static void apply_delivery_results(struct fc_destination *destination, const str
         if (!item)
             continue;
         if (request->result == FC_DELIVERY_ACCEPTED) {
-            item->retry = (struct fc_retry){0};
+            item->retry = (struct fc_retry){};
             accepted++;
         } else {
             if (item->retry.failures == 0)
@@ -175,7 +175,7 @@ static void apply_delivery_results(struct fc_destination *destination, const str
     if (delivery->failure[0])
         postpone(&destination->retry, now_ms);
     else
-        destination->retry = (struct fc_retry){0};
+        destination->retry = (struct fc_retry){};
     memcpy(destination->failure, delivery->failure, sizeof destination->failure);
     if (delivery->refusal[0])
         memcpy(destination->refusal, delivery->refusal, sizeof destination->refusal);

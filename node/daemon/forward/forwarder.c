@@ -62,7 +62,7 @@ void fc_forwarder_destroy(struct fc_forwarder *forwarder)
  * prevented a response. */
 static enum fc_err submit_record(const struct fc_forwarder_setup *setup, struct fc_span record)
 {
-    struct fc_buf arguments = {0}, request = {0}, response = {0};
+    struct fc_buf arguments = {}, request = {}, response = {};
     struct fc_span text, body;
     enum fc_err code = FC_OK;
     fc_pack_array(&arguments, 1);
@@ -148,7 +148,7 @@ static void start_round(struct fc_forwarder *forwarder, const struct fc_config *
     struct fc_forward_round *round = &forwarder->round;
     struct fc_core_status status;
     if (fc_ledger_share(fc_replica_ledger(service->replica), &forwarder->ledger) != FC_OK) {
-        forwarder->ledger = NULL;
+        forwarder->ledger = nullptr;
         return;
     }
     fc_core_get_status(service->core, &status);
@@ -172,7 +172,7 @@ void fc_forwarder_run(struct fc_forwarder *forwarder, const struct fc_config *co
         return;
     if (forwarder->ledger) { /* a round has just ended */
         fc_ledger_destroy(forwarder->ledger);
-        forwarder->ledger = NULL;
+        forwarder->ledger = nullptr;
         if (now_us >= forwarder->submit_us)
             submit_fully_signed(forwarder, now_us);
         fc_buf_finish(&forwarder->round.complete);

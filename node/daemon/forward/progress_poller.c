@@ -52,7 +52,7 @@ static void end_round(struct fc_progress_poller *poller)
 {
     fc_call_wait(&poller->call);
     fc_ledger_destroy(poller->ledger);
-    poller->ledger = NULL;
+    poller->ledger = nullptr;
     while (poller->url_count > 0)
         free(poller->urls[--poller->url_count]);
 }
@@ -71,17 +71,17 @@ void fc_progress_poller_destroy(struct fc_progress_poller *poller)
 static enum fc_err write_request(struct fc_progress_poller *poller,
                                  const struct fc_hosting_waiting *hosted, struct fc_buf *out)
 {
-    struct fc_pending_records records = {0};
+    struct fc_pending_records records = {};
     struct fc_json *json = fc_json_create();
     enum fc_err err = FC_OK;
     if (poller->reviewing)
         err = fc_pending_records_read(poller->service->home, &records);
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_array(json, "subjects");
     for (size_t i = 0; i < hosted->count; i++)
-        fc_json_hash(json, NULL, &hosted->subjects[i]);
+        fc_json_hash(json, nullptr, &hosted->subjects[i]);
     for (size_t i = 0; i < records.count && hosted->count + i < FC_PROGRESS_SUBJECTS_MAX; i++)
-        fc_json_hash(json, NULL, &records.items[i].subject);
+        fc_json_hash(json, nullptr, &records.items[i].subject);
     fc_json_end(json);
     fc_json_end(json);
     poller->has_subjects = hosted->count + records.count > 0;
@@ -97,11 +97,11 @@ static enum fc_err write_request(struct fc_progress_poller *poller,
 static void poll_node(struct fc_progress_poller *poller, struct fc_fetch *fetch, const char *url,
                       struct fc_span request)
 {
-    struct fc_buf body = {0};
-    struct fc_json_value *answer = NULL;
+    struct fc_buf body = {};
+    struct fc_json_value *answer = nullptr;
     unsigned status = 0;
-    if (fc_fetch_post(fetch, url, "application/json", request, &body, &status, NULL) == FC_OK &&
-        status == 200 && fc_json_parse(fc_buf_span(&body), &answer, NULL) == FC_OK)
+    if (fc_fetch_post(fetch, url, "application/json", request, &body, &status, nullptr) == FC_OK &&
+        status == 200 && fc_json_parse(fc_buf_span(&body), &answer, nullptr) == FC_OK)
         fc_progress_import(poller->service->home, poller->ledger, answer, fc_clock_wall_ms());
     fc_json_free(answer);
     fc_buf_finish(&body);
@@ -114,7 +114,7 @@ static enum fc_err poll_all_nodes(struct fc_progress_poller *poller, struct fc_s
                                          .accept = "application/json",
                                          .public_redirects = true,
                                          .stop = &poller->stop};
-    struct fc_fetch *fetch = NULL;
+    struct fc_fetch *fetch = nullptr;
     enum fc_err err = FC_OK;
     if (poller->url_count > 0)
         err = fc_fetch_create(&setup, &fetch);
@@ -133,7 +133,7 @@ static void run_round(void *ctx)
     struct fc_progress_poller *poller = ctx;
     const struct fc_home *home = poller->service->home;
     struct fc_hosting_waiting hosted;
-    struct fc_buf request = {0};
+    struct fc_buf request = {};
     enum fc_err hosting_err =
         fc_hosting_update_all(home, poller->ledger, fc_clock_wall_ms(), &hosted);
     enum fc_err err = write_request(poller, &hosted, &request);
@@ -154,7 +154,7 @@ static void run_round(void *ctx)
 static void start_round(struct fc_progress_poller *poller, const struct fc_config *config)
 {
     if (fc_ledger_share(fc_replica_ledger(poller->service->replica), &poller->ledger) != FC_OK) {
-        poller->ledger = NULL;
+        poller->ledger = nullptr;
         return;
     }
     for (uint32_t i = 0; i < config->governance.forward_to_count; i++) {

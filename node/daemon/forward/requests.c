@@ -19,10 +19,10 @@ static void sign_receipt(const struct fc_forward_source *source, const struct fc
                          char query[QUERY_BYTES])
 {
     struct fc_keyfile key;
-    char *path = NULL, signature[129];
+    char *path = nullptr, signature[129];
     if (!fc_hash_is_zero(&source->operator_id) &&
         fc_home_key_path(source->home, "feed", source->operator_name, &path) == FC_OK &&
-        fc_keyfile_open(path, fc_span(NULL, 0), &key) == FC_OK) {
+        fc_keyfile_open(path, fc_span(nullptr, 0), &key) == FC_OK) {
         struct fc_hash hash = fc_receipt_hash(&item->record.hash, &item->receipt);
         struct fc_sig sig = fc_sign(&key.sign, &hash);
         size_t len = strlen(query);
@@ -53,7 +53,7 @@ static enum fc_err build_record(const struct fc_forward_source *source, const ch
         sign_receipt(source, item, query);
     }
     if (asprintf(&request->url, "%s%s%s", base, paths[item->kind], query) < 0) {
-        request->url = NULL;
+        request->url = nullptr;
         return FC_E_NOMEM;
     }
     request->finished = item->kind == FC_WORK_FINISHED;
@@ -74,7 +74,7 @@ static enum fc_err build_record(const struct fc_forward_source *source, const ch
 static void write_item_json(struct fc_json *json, const struct fc_work_item *item)
 {
     char line[FC_RECORD_LINE_BYTES];
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_hash(json, "id", &item->record.hash);
     fc_json_text(json, "type", fc_record_type_name(item->record.type));
     fc_json_text(json, "summary", fc_record_line(&item->record, line));
@@ -100,7 +100,7 @@ static enum fc_err build_notice(const struct fc_forward_source *source, const st
     snprintf(text, sizeof text, "fedcat node %.12s: %zu pending for governors; run fedcat review",
              node, decisions);
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "event", "pending");
     fc_json_text(json, "text", text);
     if (first_charter)

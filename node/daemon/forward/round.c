@@ -54,7 +54,7 @@ static struct fc_destination *take_destination(struct fc_forward_round *round,
         struct fc_destination *destination = round->destinations[i];
         if (destination && destination->role == target->role &&
             strcmp(destination->url, target->url) == 0) {
-            round->destinations[i] = NULL;
+            round->destinations[i] = nullptr;
             return destination;
         }
     }
@@ -256,7 +256,7 @@ static enum fc_err forward_work(struct fc_forward_round *round, const struct fc_
 void fc_forward_round_run(void *ctx)
 {
     struct fc_forward_round *round = ctx;
-    struct fc_work work = {0};
+    struct fc_work work = {};
     uint64_t now_ms = fc_clock_wall_ms();
     enum fc_err err = sync_destinations(round);
     if (err == FC_OK)

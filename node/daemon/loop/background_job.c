@@ -53,7 +53,7 @@ static void write_copy(void *arg)
 
 static enum fc_err respond(int client, enum fc_err code, struct fc_span part)
 {
-    struct fc_buf response = {0};
+    struct fc_buf response = {};
     fc_service_response(code, code == FC_E_NOMEM ? fc_address_space_err_text(code) : "", part,
                         &response);
     enum fc_err err = fc_buf_check(&response);
@@ -99,7 +99,7 @@ static enum fc_err send_copy(const struct slot *slot)
     fc_call_wait(&writer);
     if (err == FC_OK)
         err = copy.err;
-    return respond(slot->client, err, fc_span(NULL, 0));
+    return respond(slot->client, err, fc_span(nullptr, 0));
 }
 
 /* -- checks, and backups that this process writes ---------------------------------------------- */
@@ -107,12 +107,12 @@ static enum fc_err send_copy(const struct slot *slot)
 static enum fc_err answer_request(struct slot *slot)
 {
     struct fc_service service = slot->jobs->service;
-    struct fc_buf response = {0};
+    struct fc_buf response = {};
     enum fc_err err = FC_OK;
     if (slot->reader)
         err = fc_reader_begin(slot->reader, &service.replica);
     if (err != FC_OK)
-        return respond(slot->client, err, fc_span(NULL, 0));
+        return respond(slot->client, err, fc_span(nullptr, 0));
     /* fc_service_look runs the request without beginning a transaction of its own. */
     err = fc_service_look(&service, fc_buf_span(&slot->request), fc_clock_wall_ms(), &response);
     if (slot->reader)
@@ -164,7 +164,7 @@ static void run_job(void *arg)
 static void release_slot(struct slot *slot)
 {
     fc_reader_close(slot->reader);
-    slot->reader = NULL;
+    slot->reader = nullptr;
     fc_buf_finish(&slot->request);
     slot->client = -1;
 }
@@ -214,7 +214,7 @@ bool fc_background_job_is_for(struct fc_span request)
 
 bool fc_background_job_take(struct fc_background_job *jobs, struct fc_span request, int client)
 {
-    struct slot *free_slot = NULL;
+    struct slot *free_slot = nullptr;
     enum fc_verb verb;
     uint32_t argument_count;
     if (!parse_job_request(request, &verb, &argument_count))
@@ -246,7 +246,7 @@ bool fc_background_job_take(struct fc_background_job *jobs, struct fc_span reque
     if (err == FC_OK)
         err = start_job(free_slot, request, verb);
     if (err != FC_OK) {
-        (void)respond(client, err, fc_span(NULL, 0));
+        (void)respond(client, err, fc_span(nullptr, 0));
         close(client);
         release_slot(free_slot);
     }

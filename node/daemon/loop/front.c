@@ -12,7 +12,7 @@ static enum fc_err open_interop(struct fc_daemon *d, const struct fc_config *con
                                 struct fc_interop **interop, struct fc_error *error)
 {
     const char *policy_path = config->http.dsp_default_policy;
-    struct fc_buf policy = {0};
+    struct fc_buf policy = {};
     enum fc_err err = FC_OK;
     if (policy_path[0])
         err = fc_dsp_policy_load(policy_path, &policy, error);
@@ -32,7 +32,7 @@ static enum fc_err open_interop(struct fc_daemon *d, const struct fc_config *con
 enum fc_err fc_front_open(struct fc_daemon *d, const struct fc_config *config,
                           struct fc_http *before, struct fc_front *front, struct fc_error *error)
 {
-    *front = (struct fc_front){0};
+    *front = (struct fc_front){};
     if (!config->http.listen[0])
         return FC_OK;
     enum fc_err err = open_interop(d, config, &front->interop, error);
@@ -68,5 +68,5 @@ void fc_front_close(struct fc_front *front)
     fc_interop_destroy(front->interop);
     fc_roots_destroy(front->roots);
     fc_config_free(front->config);
-    *front = (struct fc_front){0};
+    *front = (struct fc_front){};
 }

@@ -147,7 +147,7 @@ enum fc_err fc_daemon_reopen_front(struct fc_daemon *d, struct fc_error *error)
         return err;
     /* `front.config` owns the configuration, which stays in use. Move it to the new front end. */
     next.config = d->front.config;
-    d->front.config = NULL;
+    d->front.config = nullptr;
     replace_front(d, &next);
     return FC_OK;
 }
@@ -156,9 +156,9 @@ static void apply_config(struct fc_daemon *d, struct fc_front *next)
 {
     /* Clear the conditions that the old settings caused. Those that still apply are raised again
      * below. */
-    fc_board_withdraw(d->log.board, FC_CONDITION_CONFIG_RELOAD_FAILED, NULL);
-    fc_board_withdraw(d->log.board, FC_CONDITION_SETTING_UNUSABLE, NULL);
-    fc_board_withdraw(d->log.board, FC_CONDITION_RESTART_NEEDED, NULL);
+    fc_board_withdraw(d->log.board, FC_CONDITION_CONFIG_RELOAD_FAILED, nullptr);
+    fc_board_withdraw(d->log.board, FC_CONDITION_SETTING_UNUSABLE, nullptr);
+    fc_board_withdraw(d->log.board, FC_CONDITION_RESTART_NEEDED, nullptr);
 
     fc_outbound_proxy_set(next->config->outbound_proxy, next->config->no_proxy);
     warn_of_unapplied(d, next->config);
@@ -206,8 +206,8 @@ static enum fc_err begin_reload(struct fc_daemon *d, struct fc_error *error)
  * applied. After an error, the previous one stays in use. */
 void fc_daemon_reread(struct fc_daemon *d)
 {
-    struct fc_front next = {0};
-    struct fc_error error = {0};
+    struct fc_front next = {};
+    struct fc_error error = {};
     enum fc_err err = FC_OK;
     if (!d->next_config)
         err = begin_reload(d, &error);
@@ -215,7 +215,7 @@ void fc_daemon_reread(struct fc_daemon *d)
         return;
 
     struct fc_config *config = d->next_config;
-    d->next_config = NULL;
+    d->next_config = nullptr;
     if (err == FC_OK)
         err = open_next_front(d, config, &next, &error);
     if (err == FC_OK) {

@@ -13,7 +13,7 @@ void fc_daemon_note_failure(struct fc_daemon *d, enum fc_err err)
     if (err == FC_E_MAP_FULL)
         return; /* the map has grown; the batch will be received again */
     if (err == FC_E_CORRUPT)
-        fc_damage_report(d->replica, NULL);
+        fc_damage_report(d->replica, nullptr);
     fc_alerts_store_failed(&d->troubles, err);
     fc_scrubbing_fail(&d->scrubbing, err);
     d->backoff_ms = d->backoff_ms ? 2 * d->backoff_ms : BACKOFF_FIRST_MS;
@@ -67,7 +67,7 @@ void fc_daemon_answer(void *ctx, struct fc_span request, struct fc_buf *response
      * of them are running. */
     if (fc_background_job_is_for(request)) {
         fc_service_response(FC_E_AGAIN, "other backups or checks of the store are in progress",
-                            fc_span(NULL, 0), response);
+                            fc_span(nullptr, 0), response);
         return;
     }
 

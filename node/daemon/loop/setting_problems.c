@@ -22,7 +22,7 @@ static void check_operator(const struct fc_home *home, const struct fc_config *c
                            struct fc_error *error)
 {
     const char *name = config->operator_name;
-    char **names = NULL;
+    char **names = nullptr;
     size_t count = 0;
     /* "operator" is the default name */
     if (strcmp(name, "operator") == 0 || fc_home_keys(home, "feed", &names, &count) != FC_OK)
@@ -90,7 +90,7 @@ static void check_notify_socket(const struct fc_home *home, const struct fc_conf
     const char *listen = config->notify.listen;
     if (!listen || strncmp(listen, scheme, strlen(scheme)) != 0)
         return;
-    const size_t longest = sizeof((struct sockaddr_un){0}).sun_path - 1;
+    const size_t longest = sizeof((struct sockaddr_un){}).sun_path - 1;
     char *path = fc_home_resolve(home, listen + strlen(scheme));
     if (path && strlen(path) > longest) {
         fc_error_set(error, FC_E_ARG, "notify.listen: a socket's path may have at most %zu bytes",
@@ -111,7 +111,7 @@ void fc_setting_problems_each(const struct fc_home *home, const struct fc_config
                                              check_proxy,    check_proxy_exceptions,
                                              check_sparql,   check_notify_socket};
     for (size_t i = 0; i < sizeof checks / sizeof checks[0]; i++) {
-        struct fc_error error = {0};
+        struct fc_error error = {};
         checks[i](home, config, &error);
         if (error.text[0])
             report(ctx, error.text);

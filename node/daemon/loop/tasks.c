@@ -357,7 +357,7 @@ static enum fc_err watch_tls_files(struct fc_daemon *d, uint64_t now_us)
         !fc_tls_watch_run(&d->tls_watch, &d->config->http, fc_http_tls_files(d->front.http),
                           now_us))
         return FC_OK;
-    struct fc_error error = {0};
+    struct fc_error error = {};
     const enum fc_err err = fc_daemon_reopen_front(d, &error);
     if (err == FC_OK)
         fc_log_say(&d->log, FC_LOG_INFO, "serving the new TLS certificate in %s",
@@ -416,7 +416,7 @@ static const struct task {
 };
 
 enum { TASKS = sizeof tasks / sizeof tasks[0] };
-_Static_assert((int)TASKS <= (int)FC_DAEMON_TASK_SLOTS, "struct fc_daemon has a slot for each");
+static_assert((int)TASKS <= (int)FC_DAEMON_TASK_SLOTS, "struct fc_daemon has a slot for each");
 
 void fc_daemon_tasks_run(struct fc_daemon *d, bool may_write)
 {
@@ -429,7 +429,7 @@ void fc_daemon_tasks_run(struct fc_daemon *d, bool may_write)
             continue;
         const enum fc_err err = tasks[i].run(d, now_us);
         if (err == FC_E_CORRUPT)
-            fc_damage_report(d->replica, NULL);
+            fc_damage_report(d->replica, nullptr);
         if (err != FC_OK && !tasks[i].failure) {
             fc_daemon_note_failure(d, err);
             d->lost = true; /* the core must be told that a transaction was lost */

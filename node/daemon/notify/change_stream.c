@@ -72,7 +72,7 @@ enum fc_err fc_change_stream_create(struct fc_replica *replica, struct fc_change
         err = draw_id(stream, replica);
     if (err != FC_OK)
         free(stream);
-    *out = err == FC_OK ? stream : NULL;
+    *out = err == FC_OK ? stream : nullptr;
     return err;
 }
 
@@ -97,7 +97,7 @@ static struct counter *find_or_add_counter(struct fc_change_stream *stream,
     if (low < stream->counter_count && fc_hash_eq(&stream->counters[low].participant, id))
         return &stream->counters[low];
     if (!fc_list_room(stream->counters, stream->counter_count, stream->counter_cap))
-        return NULL;
+        return nullptr;
     struct counter *at = &stream->counters[low];
     memmove(at + 1, at, (stream->counter_count++ - low) * sizeof *at);
     *at = (struct counter){.participant = *id};
@@ -156,8 +156,8 @@ static enum fc_err add_change(void *ctx, const struct fc_activity *activity)
     if (stream->batch_count == BATCH)
         return FC_E_AGAIN; /* stops the listing; the next batch continues here */
     struct change *change = &stream->batch[stream->batch_count++];
-    *change = (struct change){*activity, stream->keys.len, activity->key.len, NULL};
-    change->activity.key = (struct fc_span){0};
+    *change = (struct change){*activity, stream->keys.len, activity->key.len, nullptr};
+    change->activity.key = (struct fc_span){};
     fc_buf_append(&stream->keys, activity->key.data, activity->key.len);
     return fc_buf_check(&stream->keys);
 }
@@ -166,7 +166,7 @@ static enum fc_err add_change(void *ctx, const struct fc_activity *activity)
  * not record a reason, so it is derived from the entry's present state. */
 static const char *deletion_reason(struct fc_replica *replica, const struct fc_activity *activity)
 {
-    struct fc_buf entry_buf = {0};
+    struct fc_buf entry_buf = {};
     struct fc_entry entry;
     const enum fc_err err =
         fc_replica_entry(replica, &activity->participant, &activity->key_hash, &entry_buf, &entry);
@@ -220,7 +220,7 @@ static struct fc_json *begin_message(const struct fc_change_stream *stream, cons
                                      const struct counter *counter)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "event", event);
     fc_json_hex(json, "stream", stream->id, sizeof stream->id);
     fc_json_uint(json, "sequence", stream->sequence);
@@ -236,7 +236,7 @@ static void send_message(struct fc_json *json, const char *event, const struct c
                          struct fc_change_sink sink)
 {
     char id[ID_CHARS + 1] = "", topic[ID_CHARS + 16];
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     if (counter)
         fc_hex(counter->participant.b, sizeof counter->participant.b, id);
     snprintf(topic, sizeof topic, "%s%s%s", id, counter ? "/" : "", event);
@@ -288,7 +288,7 @@ void fc_change_stream_send(struct fc_change_stream *stream, struct fc_change_sin
 
 void fc_change_stream_heartbeat(struct fc_change_stream *stream, struct fc_change_sink sink)
 {
-    send_message(begin_message(stream, "heartbeat", NULL), "heartbeat", NULL, sink);
+    send_message(begin_message(stream, "heartbeat", nullptr), "heartbeat", nullptr, sink);
     for (size_t i = 0; i < stream->counter_count; i++) {
         const struct counter *counter = &stream->counters[i];
         if (counter->prefixes != 0)

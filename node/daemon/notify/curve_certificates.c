@@ -46,7 +46,7 @@ static bool find_key(struct fc_span text, const char *name, struct fc_curve_key 
 
 enum fc_err fc_curve_read(const char *path, struct fc_curve_pair *pair)
 {
-    struct fc_buf bytes = {0}, decoded = {0};
+    struct fc_buf bytes = {}, decoded = {};
     struct fc_span text;
     enum fc_err err = fc_file_read(path, CERTIFICATE_BYTES, &bytes);
     if (err == FC_OK)
@@ -125,7 +125,7 @@ static char *subscriber_path(const struct fc_home *home, const char *name)
 static bool read_subscriber(const struct fc_home *home, const char *file,
                             struct fc_curve_subscriber *out)
 {
-    struct fc_curve_pair pair = {0};
+    struct fc_curve_pair pair = {};
     size_t len = strlen(file) - strlen(".key");
     snprintf(out->name, sizeof out->name, "%.*s", (int)len, file);
     if (len >= sizeof out->name || !fc_home_name_fits(out->name))
@@ -142,10 +142,10 @@ enum fc_err fc_curve_subscribers(const struct fc_home *home, struct fc_curve_sub
                                  size_t *count)
 {
     char *folder = fc_home_path(home, FC_CURVE_SUBSCRIBERS);
-    struct fc_directory files = {0};
+    struct fc_directory files = {};
     enum fc_err err = folder ? fc_directory_list_if_any(folder, "*.key", &files) : FC_E_NOMEM;
     *count = 0;
-    *list = err == FC_OK ? calloc(files.count + 1, sizeof **list) : NULL;
+    *list = err == FC_OK ? calloc(files.count + 1, sizeof **list) : nullptr;
     for (size_t i = 0; *list && i < files.count; i++)
         if (read_subscriber(home, files.entries[i].name, &(*list)[*count]))
             (*count)++;
@@ -162,7 +162,7 @@ enum fc_err fc_curve_allow(const struct fc_home *home, const char *name,
     if (err == FC_OK)
         err = make_folder(home, FC_CURVE_SUBSCRIBERS);
     if (err == FC_OK)
-        err = fc_curve_write(path, key, NULL);
+        err = fc_curve_write(path, key, nullptr);
     free(path);
     return err;
 }

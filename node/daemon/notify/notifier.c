@@ -171,7 +171,7 @@ static void *thread_main(void *arg)
         fc_change_stream_destroy(session.stream);
         fc_reader_close(session.reader);
     }
-    return NULL;
+    return nullptr;
 }
 
 /* -- the event loop's side --------------------------------------------------------------------- */
@@ -185,8 +185,8 @@ enum fc_err fc_notifier_create(const struct fc_home *home, struct fc_readers *re
     notifier->home = home;
     notifier->readers = readers;
     notifier->log = log;
-    pthread_mutex_init(&notifier->mutex, NULL);
-    pthread_cond_init(&notifier->changed, NULL);
+    pthread_mutex_init(&notifier->mutex, nullptr);
+    pthread_cond_init(&notifier->changed, nullptr);
     return FC_OK;
 }
 
@@ -205,7 +205,7 @@ void fc_notifier_destroy(struct fc_notifier *notifier)
 {
     if (!notifier)
         return;
-    publish_settings(notifier, &(struct settings){0}, true);
+    publish_settings(notifier, &(struct settings){}, true);
     fc_thread_join(&notifier->thread);
     pthread_cond_destroy(&notifier->changed);
     pthread_mutex_destroy(&notifier->mutex);
@@ -226,7 +226,7 @@ void fc_notifier_run(struct fc_notifier *notifier, const struct fc_config_notify
 {
     const bool wanted = fc_config_notify_is_on(config);
     const char *refusal =
-        wanted ? fc_privacy_state_push_refusal(privacy, config->allow_private) : NULL;
+        wanted ? fc_privacy_state_push_refusal(privacy, config->allow_private) : nullptr;
     struct settings next = {.curve = config->curve, .heartbeat_seconds = config->heartbeat_seconds};
     if (wanted && !refusal)
         snprintf(next.listen, sizeof next.listen, "%s", config->listen);

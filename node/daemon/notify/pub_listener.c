@@ -56,7 +56,7 @@ static void report_unreadable(struct fc_pub_listener *listener,
 static bool scan_subscribers(struct fc_pub_listener *listener)
 {
     struct fc_curve_subscriber *list;
-    struct fc_curve_key *keys = NULL;
+    struct fc_curve_key *keys = nullptr;
     size_t count, distinct = 0;
     if (fc_curve_subscribers(listener->home, &list, &count) == FC_OK) {
         keys = calloc(count + 1, sizeof *keys);
@@ -100,7 +100,7 @@ static char *endpoint_of(const struct fc_pub_listener *listener)
     if (strncmp(listen, "ipc://", 6) != 0 || listen[6] == '/')
         return strdup(listen);
     if (asprintf(&endpoint, "ipc://%s/%s", listener->home->path, listen + 6) < 0)
-        return NULL;
+        return nullptr;
     return endpoint;
 }
 
@@ -119,13 +119,13 @@ static const char *bind_problem(enum fc_err err)
 static const char *open_socket(struct fc_pub_listener *listener, const char *endpoint)
 {
     struct fc_curve_pair pair;
-    const struct fc_pub_setup setup = {endpoint, listener->curve ? &pair : NULL, listener->allowed,
-                                       listener->allowed_count, listener->log};
+    const struct fc_pub_setup setup = {endpoint, listener->curve ? &pair : nullptr,
+                                       listener->allowed, listener->allowed_count, listener->log};
     if (listener->curve && fc_curve_node_pair(listener->home, &pair) != FC_OK)
         return "cannot read or create " FC_CURVE_NODE_FILE "; see fedcat notify key";
     const enum fc_err err = fc_pub_socket_open(&setup, &listener->socket);
     fc_wipe(&pair, sizeof pair);
-    return err == FC_OK ? NULL : bind_problem(err);
+    return err == FC_OK ? nullptr : bind_problem(err);
 }
 
 bool fc_pub_listener_run(struct fc_pub_listener *listener, uint64_t now_us)
@@ -133,7 +133,7 @@ bool fc_pub_listener_run(struct fc_pub_listener *listener, uint64_t now_us)
     /* Keys are checked only in the handshake, so everyone has to connect again. */
     if (listener->curve && rescan_if_due(listener, now_us)) {
         fc_pub_socket_close(listener->socket);
-        listener->socket = NULL;
+        listener->socket = nullptr;
     }
     if (listener->socket || now_us < listener->open_us)
         return false;

@@ -31,7 +31,7 @@ struct fc_pub_socket {
 
 enum fc_err fc_curve_generate(struct fc_curve_pair *pair)
 {
-    zcert_t *certificate = zsys_has_curve() ? zcert_new() : NULL;
+    zcert_t *certificate = zsys_has_curve() ? zcert_new() : nullptr;
     if (!certificate) {
         errno = ENOTSUP;
         return FC_E_IO;
@@ -52,7 +52,7 @@ bool fc_curve_key_parse(struct fc_span text, struct fc_curve_key *key)
             return false;
     memcpy(key->text, text.data, text.len);
     key->text[text.len] = 0;
-    const bool valid = zmq_z85_decode(bytes, key->text) != NULL;
+    const bool valid = zmq_z85_decode(bytes, key->text) != nullptr;
     fc_wipe(bytes, sizeof bytes);
     return valid;
 }
@@ -61,7 +61,7 @@ bool fc_curve_key_parse(struct fc_span text, struct fc_curve_key *key)
 static zcert_t *certificate_of(const struct fc_curve_key *public_key,
                                const struct fc_curve_key *secret_key)
 {
-    uint8_t public_bytes[32] = {0}, secret_bytes[32] = {0};
+    uint8_t public_bytes[32] = {}, secret_bytes[32] = {};
     zmq_z85_decode(public_bytes, public_key->text);
     if (secret_key)
         zmq_z85_decode(secret_bytes, secret_key->text);
@@ -94,7 +94,7 @@ static enum fc_err start_library(struct fc_pub_socket *pub)
     pub->log_stream = fopencookie(pub, "w", (cookie_io_functions_t){.write = log_line});
     if (!pub->log_stream)
         return FC_E_NOMEM;
-    zsys_handler_set(NULL);
+    zsys_handler_set(nullptr);
     zsys_set_logstream(pub->log_stream);
     return FC_OK;
 }
@@ -105,9 +105,9 @@ static enum fc_err start_library(struct fc_pub_socket *pub)
  * client by asking czmq's zauth actor, over ZAP (the ZeroMQ Authentication Protocol). */
 static enum fc_err require_curve(struct fc_pub_socket *pub, const struct fc_pub_setup *setup)
 {
-    zcertstore_t *store = zcertstore_new(NULL);
+    zcertstore_t *store = zcertstore_new(nullptr);
     for (size_t i = 0; i < setup->allowed_count; i++) {
-        zcert_t *allowed = certificate_of(&setup->allowed[i], NULL);
+        zcert_t *allowed = certificate_of(&setup->allowed[i], nullptr);
         zcertstore_insert(store, &allowed);
     }
     pub->authenticator = zactor_new(zauth, store); /* owns the store */
@@ -147,7 +147,7 @@ static enum fc_err bind_endpoint(struct fc_pub_socket *pub, const char *endpoint
     if (strncmp(endpoint, "ipc://", 6) == 0)
         return bind_path(pub, endpoint + 6);
     /* Enable IPv6 for an address in brackets, and for the wildcard. */
-    zsock_set_ipv6(pub->socket, strpbrk(endpoint, "[*") != NULL);
+    zsock_set_ipv6(pub->socket, strpbrk(endpoint, "[*") != nullptr);
     if (zsock_bind(pub->socket, "%s", endpoint) >= 0)
         return FC_OK;
     return errno == EADDRINUSE ? FC_E_LOCKED : FC_E_IO;
@@ -178,7 +178,7 @@ enum fc_err fc_pub_socket_open(const struct fc_pub_setup *setup, struct fc_pub_s
     if (err != FC_OK) {
         const int error = errno;
         fc_pub_socket_close(pub);
-        *out = NULL;
+        *out = nullptr;
         errno = error;
     }
     return err;
@@ -193,7 +193,7 @@ void fc_pub_socket_close(struct fc_pub_socket *pub)
     if (pub->path)
         unlink(pub->path);
     if (pub->log_stream) {
-        zsys_set_logstream(NULL);
+        zsys_set_logstream(nullptr);
         (void)fclose(pub->log_stream);
     }
     free(pub->path);

@@ -21,7 +21,7 @@ enum {
 static enum fc_err read_secret(const struct fc_home *home, const char *name, struct fc_buf *out,
                                struct fc_error *error)
 {
-    struct fc_buf file = {0};
+    struct fc_buf file = {};
     char *path = fc_home_resolve(home, name);
     enum fc_err err = path ? fc_file_read(path, SECRET_BYTES, &file) : FC_E_NOMEM;
     struct fc_span text = fc_buf_span(&file);
@@ -49,7 +49,7 @@ enum fc_err fc_sparql_check_credentials(const struct fc_config_sparql *config,
                                         const struct fc_home *home, struct fc_error *error)
 {
     const char *name = config->token_file ? config->token_file : config->password_file;
-    struct fc_buf secret = {0};
+    struct fc_buf secret = {};
     const enum fc_err err = name ? read_secret(home, name, &secret, error) : FC_OK;
     fc_buf_finish(&secret);
     return err;
@@ -59,7 +59,7 @@ enum fc_err fc_sparql_open(struct fc_sparql_endpoint *endpoint,
                            const struct fc_config_sparql *config, const struct fc_home *home,
                            const atomic_bool *stop)
 {
-    struct fc_buf password = {0};
+    struct fc_buf password = {};
     enum fc_err err = FC_OK;
     *endpoint = (struct fc_sparql_endpoint){.config = config};
     if (config->token_file) {
@@ -90,7 +90,7 @@ void fc_sparql_close(struct fc_sparql_endpoint *endpoint)
     fc_buf_finish(&endpoint->url);
     fc_buf_finish(&endpoint->body);
     fc_buf_finish(&endpoint->response);
-    *endpoint = (struct fc_sparql_endpoint){0};
+    *endpoint = (struct fc_sparql_endpoint){};
 }
 
 /* Describes an HTTP error status in `endpoint->error`. Returns FC_E_FORMAT if the data may be to
@@ -221,7 +221,7 @@ enum fc_err fc_sparql_write(struct fc_sparql_endpoint *endpoint,
         err = send_request(endpoint,
                            (struct fc_fetch_request){.url = graph_url(endpoint, graphs[i].name),
                                                      .method = drop ? "DELETE" : "PUT",
-                                                     .type = drop ? NULL : "text/turtle",
+                                                     .type = drop ? nullptr : "text/turtle",
                                                      .body = graphs[i].triples},
                            drop);
     }
@@ -232,7 +232,7 @@ enum fc_err fc_sparql_read(struct fc_sparql_endpoint *endpoint, const char *name
                            struct fc_span *text)
 {
     const struct fc_config_sparql *config = endpoint->config;
-    struct fc_fetch_request request = {0};
+    struct fc_fetch_request request = {};
     if (config->update) {
         fc_buf_clear(&endpoint->body);
         fc_buf_text(&endpoint->body, "query=");

@@ -111,8 +111,9 @@ static enum fc_err list_feed(void *ctx, const struct fc_feed *feed)
     before.b[0] = (uint8_t)(listing->shard - 1);
     listing->participant = feed->participant;
     listing->name = fc_record_name(fc_replica_ledger(listing->replica), &feed->participant);
-    enum fc_err err = fc_replica_entries(listing->replica, &feed->participant,
-                                         listing->shard > 0 ? &before : NULL, list_entry, listing);
+    enum fc_err err =
+        fc_replica_entries(listing->replica, &feed->participant,
+                           listing->shard > 0 ? &before : nullptr, list_entry, listing);
     /* A damaged feed is fetched again, and must not hold up the others until then. */
     return err == FC_E_AGAIN || err == FC_E_MISSING || err == FC_E_CORRUPT ? FC_OK : err;
 }
@@ -147,7 +148,7 @@ static enum fc_err find_document(void *ctx, const struct fc_hash *publisher, str
 {
     struct rendering *rendering = ctx;
     struct fc_hash key_hash = fc_key_hash(key);
-    struct fc_buf scratch = {0};
+    struct fc_buf scratch = {};
     struct fc_entry entry;
     if (fc_replica_entry(rendering->replica, publisher, &key_hash, &scratch, &entry) == FC_OK &&
         entry.state == FC_CONTENT_MISSING)
@@ -163,7 +164,7 @@ static enum fc_err find_document(void *ctx, const struct fc_hash *publisher, str
 static bool is_allowed(void *ctx, const struct fc_rdf_triple *triple)
 {
     const struct rendering *rendering = ctx;
-    struct fc_buf scratch = {0};
+    struct fc_buf scratch = {};
     struct fc_span subject = fc_iri_strict(fc_rdf_term(rendering->rdf, triple->s).text, &scratch);
     bool allowed = !scratch.failed && !fc_span_begins(subject, fc_span_str(rendering->prefix)) &&
                    !fc_span_begins(subject, fc_span_str(PARTICIPANT));
@@ -183,7 +184,7 @@ static enum fc_err add_origin(const struct rendering *rendering, const struct fc
         err = fc_dcat_say_iri(rdf, rendering->name, FC_PROV "wasAttributedTo", agent);
     if (err != FC_OK)
         return err;
-    return fc_dcat_say_text(rdf, agent, FC_FOAF "name", entry->participant_name, NULL, NULL);
+    return fc_dcat_say_text(rdf, agent, FC_FOAF "name", entry->participant_name, nullptr, nullptr);
 }
 
 /* Blank nodes become IRIs (RDF 1.1 Concepts, 3.5): Virtuoso refuses them in INSERT DATA. */
@@ -205,7 +206,7 @@ static enum fc_err render_triples(struct rendering *rendering, const struct fc_d
 {
     const struct fc_contexts contexts = {contexts_folder, find_document, rendering,
                                          entry->participant};
-    struct fc_dcat_conformed conformed = {0};
+    struct fc_dcat_conformed conformed = {};
     struct fc_sparql_rendered *out = rendering->out;
     enum fc_err err = fc_rdf_create(&rendering->rdf);
     if (err == FC_OK)
@@ -236,7 +237,7 @@ enum fc_err fc_sparql_render(struct fc_replica *replica, struct fc_span takedown
                              const struct fc_sparql_item *item, struct fc_sparql_rendered *out)
 {
     struct rendering rendering = {.replica = replica, .prefix = prefix, .out = out};
-    struct fc_buf scratch = {0}, content = {0};
+    struct fc_buf scratch = {}, content = {};
     struct fc_entry stored;
     fc_sparql_name(prefix, item, rendering.name);
     enum fc_err err =

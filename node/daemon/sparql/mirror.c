@@ -21,7 +21,7 @@ enum fc_err fc_sparql_mirror_create(const struct fc_home *home, const struct fc_
     mirror->setup.home = home;
     mirror->setup.log = log;
     mirror->setup.readers = readers;
-    pthread_mutex_init(&mirror->setup.mutex, NULL);
+    pthread_mutex_init(&mirror->setup.mutex, nullptr);
     fc_sparql_status_remove(home);
     return FC_OK;
 }
@@ -32,7 +32,7 @@ static void end_worker(struct fc_sparql_mirror *mirror)
     fc_thread_join(&mirror->thread);
     fc_config_sparql_finish(&mirror->setup.config);
     free(mirror->setup.contexts);
-    mirror->setup.contexts = NULL;
+    mirror->setup.contexts = nullptr;
     fc_sparql_status_remove(mirror->setup.home);
 }
 
@@ -50,7 +50,7 @@ static void *run_worker(void *arg)
     struct fc_sparql_mirror *mirror = arg;
     fc_sparql_worker_main(&mirror->setup);
     mirror->done = true;
-    return NULL;
+    return nullptr;
 }
 
 static void start_worker(struct fc_sparql_mirror *mirror, const struct fc_config *config)

@@ -79,7 +79,7 @@ static enum fc_err write_manifest(const struct fc_sparql_shard_job *job, const s
                                   size_t count)
 {
     char name[FC_SPARQL_NAME_BYTES], digits[ITEM_DIGITS + 1];
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     size_t listed = 0;
     manifest_name(job, name);
     for (size_t i = 0; i < count; i++) {
@@ -195,7 +195,7 @@ static enum fc_err add_to_batch(struct fc_sparql_shard_job *job, struct batch *b
 {
     size_t i = batch->count++;
     struct fc_sparql_rendered *rendered = &batch->rendered[i];
-    *rendered = (struct fc_sparql_rendered){0};
+    *rendered = (struct fc_sparql_rendered){};
     enum fc_err err = FC_OK;
     if (row->wanted)
         err = job->render(job->ctx, &row->item, rendered);
@@ -233,7 +233,7 @@ static enum fc_err send_changes(struct fc_sparql_shard_job *job, struct row *row
 
 enum fc_err fc_sparql_reconcile(struct fc_sparql_shard_job *job)
 {
-    struct fc_buf stored = {0};
+    struct fc_buf stored = {};
     enum fc_err err = read_manifest(job, &stored);
     struct row *rows =
         calloc((job->wanted.len + stored.len) / sizeof(struct fc_sparql_item) + 1, sizeof *rows);

@@ -97,7 +97,7 @@ static void queue_all(struct worker *worker)
 static void forget_store(struct worker *worker)
 {
     for (unsigned i = 0; i < FC_SPARQL_SHARDS; i++)
-        worker->shards[i].digest = (struct fc_hash){0};
+        worker->shards[i].digest = (struct fc_hash){};
     queue_all(worker);
 }
 
@@ -107,7 +107,7 @@ static void forget_store(struct worker *worker)
 static enum fc_err read_takedowns(struct worker *worker, struct fc_replica *replica)
 {
     const uint64_t commit = fc_replica_commit_number(replica);
-    uint64_t sums[FC_SPARQL_SHARDS] = {0};
+    uint64_t sums[FC_SPARQL_SHARDS] = {};
     struct fc_sparql_item item;
     if (commit == worker->takedowns_commit)
         return FC_OK;
@@ -255,7 +255,7 @@ static void parse_used_shards(struct worker *worker, struct fc_span text)
 {
     static const char marker[] = "shards=";
     const uint8_t *at =
-        text.len > 0 ? memmem(text.data, text.len, marker, sizeof marker - 1) : NULL;
+        text.len > 0 ? memmem(text.data, text.len, marker, sizeof marker - 1) : nullptr;
     const size_t from = at ? (size_t)(at - text.data) + sizeof marker - 1 : text.len;
     for (size_t i = 0; i < FC_SPARQL_SHARDS; i++)
         worker->used_shards[i] = from + i < text.len && text.data[from + i] == '1' ? '1' : '0';
@@ -415,7 +415,7 @@ static enum fc_err check_shard(struct worker *worker)
 {
     struct shard *shard = &worker->shards[worker->current];
     struct fc_replica *replica;
-    struct fc_buf wanted = {0};
+    struct fc_buf wanted = {};
     const uint64_t start_us = fc_clock_mono_us();
     enum fc_err err = begin_read(worker, &replica);
     if (err != FC_OK)
@@ -460,7 +460,7 @@ static void retry_unfinished(struct worker *worker)
     worker->next_retry_ms = now_ms() + worker->retry_wait_ms;
     for (unsigned i = 0; i < FC_SPARQL_SHARDS; i++) {
         if (worker->shards[i].unfinished) {
-            worker->shards[i].digest = (struct fc_hash){0};
+            worker->shards[i].digest = (struct fc_hash){};
             worker->shards[i].queued = true;
         }
     }

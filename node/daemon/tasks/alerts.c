@@ -103,7 +103,7 @@ static bool is_revoked_hub(const struct fc_service *service, size_t index, struc
 
 static void check_named_hubs(struct fc_alerts *alerts)
 {
-    _Static_assert(2 * FC_VIEW_NAMED_MAX <= 32, "revoked_hubs has a bit for each row");
+    static_assert(2 * FC_VIEW_NAMED_MAX <= 32, "revoked_hubs has a bit for each row");
     uint32_t revoked = 0;
     for (size_t i = 0; i < fc_core_hub_count(alerts->service->core); i++) {
         struct fc_named_hub hub;
@@ -128,7 +128,7 @@ void fc_alerts_revocation(struct fc_alerts *alerts)
 {
     const struct fc_service *service = alerts->service;
     bool revoked =
-        fc_revocation_of_node(fc_replica_ledger(service->replica), &service->node_key) != NULL;
+        fc_revocation_of_node(fc_replica_ledger(service->replica), &service->node_key) != nullptr;
     if (revoked && !alerts->revoked)
         fc_log_say(alerts->log, FC_LOG_WARNING, FC_REVOKED_TEXT ": " FC_REVOKED_REMEDY);
     else if (!revoked && alerts->revoked)
@@ -191,7 +191,7 @@ static void check_all_nodes(struct fc_alerts *alerts, bool should_report,
                             struct fc_key_set *feed_keys)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(alerts->service->replica);
-    struct fc_buf now = {0};
+    struct fc_buf now = {};
     for (size_t i = 0; i < fc_ledger_node_count(ledger); i++) {
         struct fc_node node;
         fc_ledger_node_at(ledger, i, &node);
@@ -223,7 +223,7 @@ static void check_new_nodes(struct fc_alerts *alerts)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(alerts->service->replica);
     const bool should_report = was_member(alerts, &alerts->service->node_key);
-    struct fc_key_set feed_keys = {0};
+    struct fc_key_set feed_keys = {};
     struct fc_ledger_updates updates;
     const bool is_listed = fc_ledger_updates_since(ledger, &alerts->seen, &updates);
     for (size_t i = 0; i < updates.count; i++)

@@ -69,9 +69,9 @@ static const struct problem *diagnose(const struct fc_bootstrapper *boot, uint64
     /* `status.open` counts the connected peers. `isolated_us` is the time since which there have
      * been none, and is 0 until the bootstrapper has noticed that. */
     if (status.open > 0 || boot->isolated_us == 0)
-        return NULL;
+        return nullptr;
     if (fc_bootstrapper_is_empty(boot))
-        return admitted ? NULL : &no_addresses;
+        return admitted ? nullptr : &no_addresses;
 
     for (size_t i = 0; i < fc_core_bootstrap_count(core); i++) {
         struct fc_bootstrap_info peer;
@@ -86,7 +86,7 @@ static const struct problem *diagnose(const struct fc_bootstrapper *boot, uint64
         pending = pending || boot->seeds[i].state == FC_SEED_PENDING;
     }
     const bool is_still_trying = pending && now_us < boot->isolated_us + UNTRIED_TIMEOUT_US;
-    return failed && !is_still_trying ? &unreachable : NULL;
+    return failed && !is_still_trying ? &unreachable : nullptr;
 }
 
 /* Lists each endpoint of a peer, with its source. */
@@ -96,11 +96,11 @@ static void endpoints_json(const struct fc_bootstrapper *boot, const struct fc_k
     const struct fc_bootfile *source;
     const char *name;
     fc_json_array(json, "endpoints");
-    for (uint32_t i = 0; (source = fc_bootstrapper_source(boot, i, &name)) != NULL; i++) {
+    for (uint32_t i = 0; (source = fc_bootstrapper_source(boot, i, &name)) != nullptr; i++) {
         for (uint32_t j = 0; j < source->node_count; j++) {
             if (!fc_key_eq(&source->nodes[j].key, key))
                 continue;
-            fc_json_object(json, NULL);
+            fc_json_object(json, nullptr);
             fc_json_text(json, "endpoint", source->nodes[j].endpoint);
             fc_json_text(json, "source", name);
             fc_json_end(json);
@@ -117,7 +117,7 @@ static void seeds_json(const struct fc_bootstrapper *boot, struct fc_json *json)
     fc_json_array(json, "seeds");
     for (uint32_t i = 0; i < boot->seed_count; i++) {
         const struct fc_seed_poller *seed = &boot->seeds[i];
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "seed", seed->address.text);
         fc_json_text(json, "state", states[seed->state]);
         fc_json_text(json, "reason", seed->summary[0] ? seed->summary : "no answer yet");
@@ -131,15 +131,15 @@ void fc_bootstrap_report_json(const void *ctx, struct fc_json *json)
 {
     const struct fc_bootstrapper *boot = ctx;
     const struct problem *problem = diagnose(boot, fc_clock_mono_us());
-    fc_json_object(json, NULL);
-    fc_json_text(json, "problem", problem ? problem->name : NULL);
-    fc_json_text(json, "message", problem ? problem->text : NULL);
-    fc_json_text(json, "remedy", problem ? problem->remedy : NULL);
+    fc_json_object(json, nullptr);
+    fc_json_text(json, "problem", problem ? problem->name : nullptr);
+    fc_json_text(json, "message", problem ? problem->text : nullptr);
+    fc_json_text(json, "remedy", problem ? problem->remedy : nullptr);
     fc_json_array(json, "peers");
     for (size_t i = 0; i < fc_core_bootstrap_count(boot->service->core); i++) {
         struct fc_bootstrap_info peer;
         fc_core_bootstrap_at(boot->service->core, i, &peer);
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_key(json, "key", &peer.key);
         fc_json_text(json, "state", peer_states[peer.state].name);
         fc_json_text(json, "reason", reason_of(&peer));
@@ -169,7 +169,7 @@ static void post_no_peers(struct fc_bootstrapper *boot, uint64_t now_us)
 {
     const bool is_lone_applicant = boot->isolated_us > 0 && boot->service->expects_peers &&
                                    fc_health_of(boot->service).membership == FC_MEMBERSHIP_NONE;
-    const struct problem *problem = is_lone_applicant ? diagnose(boot, now_us) : NULL;
+    const struct problem *problem = is_lone_applicant ? diagnose(boot, now_us) : nullptr;
     const bool holds = problem == &unreachable;
     if (holds && !boot->posted_no_peers)
         fc_board_post(boot->log->board, FC_CONDITION_NO_PEERS, "", problem->text);

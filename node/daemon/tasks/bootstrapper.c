@@ -20,7 +20,7 @@ const struct fc_bootfile *fc_bootstrapper_source(const struct fc_bootstrapper *b
         return &boot->seeds[index - 1].peers;
     }
     *name = "bootstrap.json";
-    return index == boot->seed_count + 1 ? &boot->file : NULL;
+    return index == boot->seed_count + 1 ? &boot->file : nullptr;
 }
 
 /* Gives the core a new list with the peers of all sources. */
@@ -29,13 +29,13 @@ static enum fc_err update_list(struct fc_bootstrapper *boot)
     const struct fc_bootfile *source;
     const char *name;
     uint32_t count = 0;
-    for (uint32_t i = 0; (source = fc_bootstrapper_source(boot, i, &name)) != NULL; i++)
+    for (uint32_t i = 0; (source = fc_bootstrapper_source(boot, i, &name)) != nullptr; i++)
         count += source->node_count;
     struct fc_bootstrap *list = calloc((size_t)count + 1, sizeof *list);
     if (!list)
         return FC_E_NOMEM;
     count = 0;
-    for (uint32_t i = 0; (source = fc_bootstrapper_source(boot, i, &name)) != NULL; i++)
+    for (uint32_t i = 0; (source = fc_bootstrapper_source(boot, i, &name)) != nullptr; i++)
         for (uint32_t j = 0; j < source->node_count; j++)
             list[count++] = (struct fc_bootstrap){
                 .key = source->nodes[j].key, .endpoint = fc_span_str(source->nodes[j].endpoint)};
@@ -50,7 +50,7 @@ static struct fc_seed_poller *find_seed(struct fc_seed_poller *seeds, uint32_t c
     for (uint32_t i = 0; i < count; i++)
         if (strcmp(seeds[i].address.text, address->text) == 0)
             return &seeds[i];
-    return NULL;
+    return nullptr;
 }
 
 static void free_seeds(struct fc_bootstrapper *boot)
@@ -79,7 +79,7 @@ static enum fc_err update_seeds(struct fc_bootstrapper *boot)
         seeds[count].address = *address;
         if (old) {
             seeds[count] = *old;
-            *old = (struct fc_seed_poller){0};
+            *old = (struct fc_seed_poller){};
         }
         fc_seed_poller_restart(&seeds[count++]);
     }
@@ -206,7 +206,7 @@ bool fc_bootstrapper_expects_peers(const struct fc_bootstrapper *boot)
     for (uint32_t i = 0; i < boot->seed_count; i++)
         if (boot->seeds[i].peers.node_count == 0 && !boot->seeds[i].does_not_exist)
             return true;
-    for (uint32_t i = 0; (source = fc_bootstrapper_source(boot, i, &name)) != NULL; i++)
+    for (uint32_t i = 0; (source = fc_bootstrapper_source(boot, i, &name)) != nullptr; i++)
         for (uint32_t j = 0; j < source->node_count; j++)
             if (!fc_key_eq(&source->nodes[j].key, self) &&
                 !fc_revocation_of_node(ledger, &source->nodes[j].key))
@@ -219,5 +219,5 @@ void fc_bootstrapper_finish(struct fc_bootstrapper *boot)
     free_seeds(boot);
     fc_bootfile_finish(&boot->configured);
     fc_bootfile_finish(&boot->file);
-    *boot = (struct fc_bootstrapper){0};
+    *boot = (struct fc_bootstrapper){};
 }

@@ -59,7 +59,7 @@ static enum fc_err settle_charters(const struct fc_governance_watch *watch, uint
 static enum fc_err adopt_own_key(void *ctx, const struct fc_imposition *imposition)
 {
     const struct fc_home *home = ctx;
-    struct fc_key_set keys = {0};
+    struct fc_key_set keys = {};
     if (imposition->since_ms == 0 && imposition->what == FC_IMPOSED_FEED_KEY &&
         fc_key_set_load(home, FC_KEY_FEED, &keys) == FC_OK &&
         fc_key_set_find(&keys, &imposition->certificate->certificate.feed_key))

@@ -144,7 +144,7 @@ static void start_harvest(struct fc_harvests *harvests, const struct due *source
 {
     const char *const arguments[] = {"fedcat",     "source",       "run",
                                      source->name, "--home",       harvests->home->path,
-                                     "--quiet",    "--unattended", NULL};
+                                     "--quiet",    "--unattended", nullptr};
     for (size_t i = 0; i < FC_HARVESTS_MAX; i++) {
         struct running *running = &harvests->running[i];
         if (running->pid > 0)
@@ -241,11 +241,11 @@ static void stop_all_harvests(struct fc_harvests *harvests)
         if (harvests->running[i].pid > 0)
             (void)kill(harvests->running[i].pid, SIGTERM);
     while (reap(harvests) > 0 && fc_clock_mono_us() < until_us)
-        nanosleep(&(struct timespec){.tv_nsec = 10 * 1000 * 1000}, NULL);
+        nanosleep(&(struct timespec){.tv_nsec = 10 * 1000 * 1000}, nullptr);
     for (size_t i = 0; i < FC_HARVESTS_MAX; i++)
         if (harvests->running[i].pid > 0) {
             (void)kill(harvests->running[i].pid, SIGKILL);
-            (void)waitpid(harvests->running[i].pid, NULL, 0);
+            (void)waitpid(harvests->running[i].pid, nullptr, 0);
         }
 }
 
@@ -275,7 +275,7 @@ static void *scheduler_main(void *arg)
     }
     pthread_mutex_unlock(&harvests->mutex);
     stop_all_harvests(harvests);
-    return NULL;
+    return nullptr;
 }
 
 enum fc_err fc_harvests_create(const struct fc_home *home, const struct fc_log *log,
@@ -283,15 +283,15 @@ enum fc_err fc_harvests_create(const struct fc_home *home, const struct fc_log *
 {
     struct fc_harvests *harvests = calloc(1, sizeof *harvests);
     pthread_condattr_t monotonic;
-    *out = NULL;
+    *out = nullptr;
     if (!harvests)
         return FC_E_NOMEM;
     harvests->home = home;
     harvests->log = log;
-    harvests->catching_up = getenv(FC_RESTORED_VARIABLE) != NULL;
+    harvests->catching_up = getenv(FC_RESTORED_VARIABLE) != nullptr;
     pthread_condattr_init(&monotonic);
     pthread_condattr_setclock(&monotonic, CLOCK_MONOTONIC);
-    pthread_mutex_init(&harvests->mutex, NULL);
+    pthread_mutex_init(&harvests->mutex, nullptr);
     pthread_cond_init(&harvests->wake, &monotonic);
     pthread_condattr_destroy(&monotonic);
     if (!fc_thread_start(&harvests->thread, "harvests", FC_THREAD_BLOCKING, scheduler_main,

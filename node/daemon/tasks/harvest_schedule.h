@@ -3,7 +3,6 @@
 #ifndef FC_NODE_DAEMON_TASKS_HARVEST_SCHEDULE_H
 #define FC_NODE_DAEMON_TASKS_HARVEST_SCHEDULE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -36,7 +36,7 @@ static void check_reachability(struct fc_peer_reports *reports, uint64_t now_us)
                          "no peer has connected to %s for an hour",
                          service->announced_count > 0 ? service->announced[0] : "this node");
     else
-        fc_board_withdraw(reports->log->board, FC_CONDITION_NOT_REACHABLE, NULL);
+        fc_board_withdraw(reports->log->board, FC_CONDITION_NOT_REACHABLE, nullptr);
 }
 
 static void check_replaced_links(struct fc_peer_reports *reports, uint64_t now_us)
@@ -97,7 +97,7 @@ static void report_future_head(void *ctx, const struct fc_head *head)
 
 static bool has_feed_key(const struct fc_service *service, const struct fc_hash *participant)
 {
-    struct fc_key_set keys = {0};
+    struct fc_key_set keys = {};
     struct fc_participant owner;
     const bool has_key =
         fc_ledger_participant(fc_replica_ledger(service->replica), participant, &owner) == FC_OK &&

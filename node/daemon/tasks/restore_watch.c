@@ -74,7 +74,7 @@ static void check_sync(struct fc_restore_watch *watch, uint64_t now_us)
  * old key's last version that stays valid. */
 static void warn_if_key_replaced(const struct fc_restore_watch *watch, const char *name)
 {
-    const struct fc_certificate *replacement = NULL;
+    const struct fc_certificate *replacement = nullptr;
     struct fc_keyfile key;
     if (fc_home_key_read(watch->service->home, "feed", name, &key) == FC_OK)
         replacement =
@@ -112,7 +112,7 @@ static void check_keys(struct fc_restore_watch *watch)
     if (!fc_feed_owners_ledger_changed(ledger, &seen))
         return;
     const uint64_t incarnations = fc_restore_watch_recoveries(ledger);
-    char **names = NULL;
+    char **names = nullptr;
     size_t count = 0;
     if (incarnations != watch->incarnations &&
         fc_home_keys(watch->service->home, "feed", &names, &count) == FC_OK) {

@@ -31,7 +31,7 @@ static bool record_outcome(struct fc_seed_poller *seed, const struct fc_dns_answ
                            const struct fc_hash *federation, const struct fc_log *log)
 {
     struct fc_seed_listing listing;
-    _Static_assert(sizeof seed->summary == sizeof listing.summary, "it is copied whole");
+    static_assert(sizeof seed->summary == sizeof listing.summary, "it is copied whole");
     fc_seed_listing_read(answer, federation, &listing);
     seed->state = listing.peers.node_count > 0 ? FC_SEED_RESOLVED : FC_SEED_FAILED;
     if (strcmp(seed->summary, listing.summary) != 0)
@@ -59,7 +59,7 @@ bool fc_seed_poller_run(struct fc_seed_poller *seed, const struct fc_hash *feder
         bool replaced = record_outcome(seed, answer, federation, log);
         if (answer || elapsed_us >= ABANDON_SECONDS * second_us) {
             fc_dns_release(seed->lookup);
-            seed->lookup = NULL;
+            seed->lookup = nullptr;
         }
         return replaced;
     }
@@ -73,14 +73,14 @@ bool fc_seed_poller_run(struct fc_seed_poller *seed, const struct fc_hash *feder
         seed->retries++;
     seed->lookup = fc_dns_start(&seed->address.query);
     if (!seed->lookup)
-        return record_outcome(seed, NULL, federation, log);
+        return record_outcome(seed, nullptr, federation, log);
     return false;
 }
 
 void fc_seed_poller_restart(struct fc_seed_poller *seed)
 {
     fc_dns_release(seed->lookup);
-    seed->lookup = NULL;
+    seed->lookup = nullptr;
     seed->started_us = 0;
     seed->retries = 0;
 }

@@ -29,7 +29,7 @@ bool fc_tls_watch_run(struct fc_tls_watch *watch, const struct fc_config_http *c
     post_expiry(watch, config, served);
 
     struct fc_tls_files files;
-    struct fc_error error = {0};
+    struct fc_error error = {};
     enum fc_err err = fc_tls_files_read(config, &files, &error);
     const bool is_steady = fc_hash_eq(&files.hash, &watch->last_seen);
     const bool is_served = fc_hash_eq(&files.hash, &served->hash);
@@ -40,7 +40,7 @@ bool fc_tls_watch_run(struct fc_tls_watch *watch, const struct fc_config_http *c
     fc_tls_files_finish(&files);
 
     if (is_served)
-        fc_board_withdraw(watch->log->board, FC_CONDITION_TLS_FILES_UNUSABLE, NULL);
+        fc_board_withdraw(watch->log->board, FC_CONDITION_TLS_FILES_UNUSABLE, nullptr);
     else if (is_steady && err != FC_OK)
         fc_tls_watch_fail(watch, error.text[0] ? error.text : fc_err_text(err));
     return is_steady && !is_served && err == FC_OK;
@@ -49,8 +49,8 @@ bool fc_tls_watch_run(struct fc_tls_watch *watch, const struct fc_config_http *c
 void fc_tls_watch_reset(struct fc_tls_watch *watch)
 {
     *watch = (struct fc_tls_watch){.log = watch->log};
-    fc_board_withdraw(watch->log->board, FC_CONDITION_TLS_FILES_UNUSABLE, NULL);
-    fc_board_withdraw(watch->log->board, FC_CONDITION_TLS_CERTIFICATE_ENDING, NULL);
+    fc_board_withdraw(watch->log->board, FC_CONDITION_TLS_FILES_UNUSABLE, nullptr);
+    fc_board_withdraw(watch->log->board, FC_CONDITION_TLS_CERTIFICATE_ENDING, nullptr);
 }
 
 void fc_tls_watch_fail(struct fc_tls_watch *watch, const char *problem)

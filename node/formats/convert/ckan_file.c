@@ -24,8 +24,9 @@ static bool has_member(struct fc_span object, const char *name)
 static struct fc_span first_item(struct fc_span text)
 {
     struct fc_json_skim skim;
-    if (fc_json_skim_open(&skim, text) && !skim.is_object && !fc_json_skim_next(&skim, NULL, &text))
-        return fc_span(NULL, 0);
+    if (fc_json_skim_open(&skim, text) && !skim.is_object &&
+        !fc_json_skim_next(&skim, nullptr, &text))
+        return fc_span(nullptr, 0);
     return text;
 }
 
@@ -70,7 +71,7 @@ static bool detect(struct fc_span text)
  * URL of a file; and the part of the response's `help` URL before "/api/". */
 static struct fc_span site_of(const char *base, const char *help)
 {
-    const char *host = base ? strstr(base, "://") : NULL;
+    const char *host = base ? strstr(base, "://") : nullptr;
     if (host && fc_ckan_site(base).len > 0)
         return fc_ckan_site(base);
 
@@ -84,7 +85,7 @@ static struct fc_span site_of(const char *base, const char *help)
 
     if (fc_iri_is_absolute(fc_span_str(help)) && fc_rdf_iri_ok(fc_span_str(help)))
         return fc_ckan_site(help);
-    return fc_span(NULL, 0);
+    return fc_span(nullptr, 0);
 }
 
 static void add_package(struct fc_json_map *map, struct fc_json_sequence *sequence,
@@ -113,12 +114,12 @@ static void add_value(struct fc_json_map *map, const struct fc_catalogue_file *f
     const struct fc_span site = site_of(file->base, help), packages = packages_in(value);
     bool is_list = fc_json_skim_open(&skim, packages) && !skim.is_object;
     if (is_list)
-        while (fc_json_skim_next(&skim, NULL, &text))
+        while (fc_json_skim_next(&skim, nullptr, &text))
             add_package(map, sequence, site, text);
     else
         add_package(map, sequence, site, packages);
 
-    sequence->malformed_at = is_list && skim.broken ? skim.at : NULL;
+    sequence->malformed_at = is_list && skim.broken ? skim.at : nullptr;
     /* A search response says how many packages match on all pages; don't expect those left out. */
     if (fc_json_skim_count(fc_json_skim_member(fc_json_skim_member(value, "result"), "count"),
                            &count)) {

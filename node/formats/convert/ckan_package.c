@@ -35,16 +35,16 @@ static const struct fc_json_view *find_extra(const struct fc_json_view *object, 
     const struct fc_json_view *extras = fc_json_view_get(object, "extras");
     bool is_list = fc_json_view_is_array(extras); /* in the oldest API they are an object */
     if (!is_list && !fc_json_view_is_object(extras))
-        return NULL;
+        return nullptr;
     for (const struct fc_json_view *extra = extras->first; extra; extra = extra->next) {
         const char *key = is_list ? fc_json_view_text(fc_json_view_get(extra, "key"))
                                   : (const char *)extra->name.data;
         if (key && fc_span_eq(fc_span_str(key), name)) {
             const struct fc_json_view *value = is_list ? fc_json_view_get(extra, "value") : extra;
-            return fc_json_view_is(value, "None") ? NULL : value; /* Python's null */
+            return fc_json_view_is(value, "None") ? nullptr : value; /* Python's null */
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Returns the ISO form of a date as DKAN writes it, "Mon, 02/11/2013 - 05:13". The order of day and
@@ -65,9 +65,9 @@ static const char *dkan_date(struct fc_json_map *map, const char *text)
     if (sscanf(from, "%11s %2[0-9]/%2[0-9]/%4[0-9]", weekday, digits[0], digits[1], digits[2]) != 4)
         return text;
 
-    const unsigned numbers[2] = {(unsigned)strtoul(digits[0], NULL, 10),
-                                 (unsigned)strtoul(digits[1], NULL, 10)};
-    const unsigned year = (unsigned)strtoul(digits[2], NULL, 10);
+    const unsigned numbers[2] = {(unsigned)strtoul(digits[0], nullptr, 10),
+                                 (unsigned)strtoul(digits[1], nullptr, 10)};
+    const unsigned year = (unsigned)strtoul(digits[2], nullptr, 10);
     const unsigned orders = numbers[0] == numbers[1] ? 1 : 2; /* month/day, then day/month */
     const char *found = text;
     for (unsigned i = 0; i < orders && year >= 1970; i++) {
@@ -96,7 +96,7 @@ static void add_time(struct fc_json_map *map, fc_rdf_id subject, const char *pro
         date.precision == FC_DATE_TIME && !date.zone) {
         text = fc_json_map_sprintf(map, "%sZ", text);
     }
-    fc_json_map_add(map, subject, property, FC_JSON_AS_DATE, text ? dkan_date(map, text) : NULL);
+    fc_json_map_add(map, subject, property, FC_JSON_AS_DATE, text ? dkan_date(map, text) : nullptr);
 }
 
 /* Adds a size in bytes. DKAN gives a rounded size with a unit, such as "1.2 MB", which becomes
@@ -104,7 +104,7 @@ static void add_time(struct fc_json_map *map, fc_rdf_id subject, const char *pro
 static void add_size(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                      const struct fc_json_view *value)
 {
-    const char *text = fc_json_map_text(map, value, ""), *unit = text ? strchr(text, ' ') : NULL;
+    const char *text = fc_json_map_text(map, value, ""), *unit = text ? strchr(text, ' ') : nullptr;
     if (unit && fc_ascii_digit((uint8_t)text[0]) && fc_ascii_letter((uint8_t)unit[1]))
         fc_json_map_add(map, subject, FC_DCT "extent", FC_JSON_AS_RESOURCE, text);
     else
@@ -125,13 +125,13 @@ static void add_license(struct fc_json_map *map, fc_rdf_id subject, const char *
         return;
     /* "cc-by" has no version and thus no IRI, but a name that the licence filter knows. */
     const char *id = fc_json_map_text(map, value, "license_id");
-    const struct fc_code *known = id ? fc_code_find(FC_CODES_LICENSE, fc_span_str(id)) : NULL;
+    const struct fc_code *known = id ? fc_code_find(FC_CODES_LICENSE, fc_span_str(id)) : nullptr;
     if (known && strncmp(id, "other", 5) != 0 && !fc_json_map_text(map, value, "license_url"))
         text = known->name;
     for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
         const char *name = fc_json_map_text(map, value, paths[i]);
         const struct fc_code *code =
-            name ? fc_code_find(FC_CODES_LICENSE, fc_span_str(name)) : NULL;
+            name ? fc_code_find(FC_CODES_LICENSE, fc_span_str(name)) : nullptr;
         if (code && code->iri) {
             text = name;
             break;
@@ -152,7 +152,7 @@ static const char *checksum_algorithm(size_t hex_digits)
     case 128:
         return SPDX "checksumAlgorithm_sha512";
     default:
-        return NULL;
+        return nullptr;
     }
 }
 
@@ -166,7 +166,7 @@ static void add_checksum(struct fc_json_map *map, fc_rdf_id subject, const char 
     size_t len = hash ? strspn(hash, "0123456789abcdefABCDEF") : 0;
     const char *algorithm = checksum_algorithm(len);
     if (algorithm && !hash[len]) {
-        fc_rdf_id node = fc_json_map_node(map, NULL);
+        fc_rdf_id node = fc_json_map_node(map, nullptr);
         fc_json_map_add(map, node, FC_RDF_TYPE, FC_JSON_AS_IRI, SPDX "Checksum");
         fc_json_map_add(map, node, SPDX "algorithm", FC_JSON_AS_IRI, algorithm);
         fc_json_map_add(map, node, SPDX "checksumValue", FC_JSON_AS_HEX, hash);
@@ -200,7 +200,7 @@ static void add_resource(struct fc_json_map *map, fc_rdf_id subject, const char 
                          const struct fc_json_view *resource)
 {
     const struct package *package = map->ctx;
-    const char *id = fc_json_map_text(map, resource, "id"), *page = NULL;
+    const char *id = fc_json_map_text(map, resource, "id"), *page = nullptr;
     if (!fc_json_view_is_object(resource) ||
         fc_json_view_is(fc_json_view_get(resource, "state"), "deleted")) {
         return;
@@ -220,7 +220,7 @@ static void add_resource(struct fc_json_map *map, fc_rdf_id subject, const char 
     }
 
     bool has_own_license =
-        fc_json_map_text(map, resource, "license_url|license_id|license") != NULL;
+        fc_json_map_text(map, resource, "license_url|license_id|license") != nullptr;
     add_license(map, node, FC_DCT "license", has_own_license ? resource : package->fields);
     fc_json_map_link(map, subject, property, node);
 }
@@ -286,7 +286,7 @@ static void add_spatial(struct fc_json_map *map, fc_rdf_id subject, const char *
         return;
     }
     bool is_geometry =
-        text ? fc_bbox_parse(value->text, &box) : fc_json_view_get(value, "type") != NULL;
+        text ? fc_bbox_parse(value->text, &box) : fc_json_view_get(value, "type") != nullptr;
     fc_json_map_nest(map, subject, property, is_geometry ? &geometry : &place_name, value);
 }
 
@@ -433,7 +433,7 @@ void fc_ckan_package_add(struct fc_json_map *map, struct fc_span site,
     const char *name = fc_json_map_text(map, fields, "name|id");
     if (!id) {
         fc_json_map_report(map, "the package is skipped: it has neither an id nor a name");
-        fc_inventory_record(inventory, map->record, NULL);
+        fc_inventory_record(inventory, map->record, nullptr);
         inventory->unidentified++;
         return;
     }
@@ -443,7 +443,7 @@ void fc_ckan_package_add(struct fc_json_map *map, struct fc_span site,
         return;
     }
 
-    const char *escaped = fc_json_map_escape(map, id), *original = NULL;
+    const char *escaped = fc_json_map_escape(map, id), *original = nullptr;
     if (site.len > 0) {
         package.site = fc_json_map_sprintf(map, "%.*s", (int)site.len, (const char *)site.data);
         package.key = fc_json_map_sprintf(map, "%s/dataset/%s", package.site, escaped);
@@ -457,7 +457,7 @@ void fc_ckan_package_add(struct fc_json_map *map, struct fc_span site,
         return;
 
     map->record = name;
-    map->base = package.site ? package.key : NULL;
+    map->base = package.site ? package.key : nullptr;
     map->ctx = &package;
     map->fallback = find_extra;
     fc_rdf_id node = fc_json_map_node(map, package.key);
@@ -470,9 +470,9 @@ void fc_ckan_package_add(struct fc_json_map *map, struct fc_span site,
     }
     fc_inventory_record(inventory, id, package.key);
 
-    map->ctx = NULL;
-    map->base = NULL;
-    map->fallback = NULL;
+    map->ctx = nullptr;
+    map->base = nullptr;
+    map->fallback = nullptr;
 }
 
 struct fc_span fc_ckan_site(const char *url)
@@ -481,5 +481,5 @@ struct fc_span fc_ckan_site(const char *url)
     if (!api)
         api = strstr(url, "/api/action/");
     return api && api < url + strcspn(url, "?#") ? fc_span(url, (size_t)(api - url))
-                                                 : fc_span(NULL, 0);
+                                                 : fc_span(nullptr, 0);
 }

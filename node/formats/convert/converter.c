@@ -17,5 +17,5 @@ const struct fc_converter *const fc_converters[] = {
     &fc_ckan_converter,     &fc_ogc_records_converter,
     &fc_datacite_converter, &iso_converter,
     &fc_oai_dc_converter,   &fc_data_json_converter,
-    &fc_sheet_converter,    NULL,
+    &fc_sheet_converter,    nullptr,
 };

@@ -63,7 +63,7 @@ static const struct list *list_for_object(struct fc_span object)
 {
     char type[32];
     fc_json_skim_text(fc_json_skim_member(object, "@type"), type, sizeof type);
-    return list_for_type(type, NULL);
+    return list_for_type(type, nullptr);
 }
 
 /* Whether one of the first items of a list is a record that is not JSON-LD. */
@@ -73,7 +73,7 @@ static bool has_records(struct fc_span list)
     struct fc_json_skim skim;
     struct fc_span item;
     bool open = fc_json_skim_open(&skim, list);
-    for (size_t i = 0; open && i < SAMPLE && fc_json_skim_next(&skim, NULL, &item); i++) {
+    for (size_t i = 0; open && i < SAMPLE && fc_json_skim_next(&skim, nullptr, &item); i++) {
         if (has_member(item, "@context"))
             return false;
         if (has_member(item, "title") &&
@@ -90,7 +90,7 @@ static struct fc_span results_of(struct fc_span text)
 {
     const struct fc_span results = fc_json_skim_member(text, "results");
     return fc_span_contains(fc_span_head(results, 100), "\"dkan_dataset") ? results
-                                                                          : fc_span(NULL, 0);
+                                                                          : fc_span(nullptr, 0);
 }
 
 /* A file with a context is left to the JSON-LD parser, unless the context is that of DCAT-US 1.1.
@@ -283,7 +283,7 @@ static fc_rdf_id add_record(struct conversion *conv, struct fc_span text, const 
     const struct list *list = list_for_type(fc_json_map_text(map, record, "@type"), from);
     /* Passing a list lets id_of make up a missing identifier. That is not done for a direct item of
      * the "dataset" list, which becomes a blank node instead. */
-    const char *id = id_of(conv, record, embedded || from != &lists[DATASETS] ? list : NULL);
+    const char *id = id_of(conv, record, embedded || from != &lists[DATASETS] ? list : nullptr);
     const char *parent = fc_json_map_text(map, record, "isPartOf");
     if (id)
         map->record = id;
@@ -293,7 +293,7 @@ static fc_rdf_id add_record(struct conversion *conv, struct fc_span text, const 
         return FC_RDF_NONE;
     }
 
-    const fc_rdf_id key = fc_json_map_node(map, id ? key_of(conv, id) : NULL);
+    const fc_rdf_id key = fc_json_map_node(map, id ? key_of(conv, id) : nullptr);
     const fc_rdf_id node = node_of(conv, record, list, key);
     if (!claim_key(conv, key)) {
         if (!embedded)
@@ -308,7 +308,7 @@ static fc_rdf_id add_record(struct conversion *conv, struct fc_span text, const 
         &(struct fc_data_json_record){record, fc_json_map_sprintf(map, FC_DCAT "%s", list->type),
                                       link_record, conv});
     fc_json_map_add(map, node, FC_DCT "isPartOf", FC_JSON_AS_IRI,
-                    parent ? key_of(conv, parent) : NULL);
+                    parent ? key_of(conv, parent) : nullptr);
     fc_json_map_add(map, node, FC_FOAF "isPrimaryTopicOf", FC_JSON_AS_IRI, conv->url);
     return node;
 }
@@ -320,7 +320,7 @@ static void add_embedded(struct conversion *conv)
 {
     while (conv->embedded.len > 0 && conv->map.err == FC_OK) { /* they may hold further ones */
         struct fc_buf records = conv->embedded;
-        conv->embedded = (struct fc_buf){0};
+        conv->embedded = (struct fc_buf){};
         for (size_t at = 0; at < records.len && conv->map.err == FC_OK;) {
             const char *text = (const char *)records.data + at;
             (void)add_record(conv, fc_span_str(text + 1), &lists[text[0] - '0'], true);
@@ -335,7 +335,7 @@ static const struct list *list_named(struct fc_span name)
     for (size_t i = 0; i < LIST_COUNT; i++)
         if (fc_span_eq(name, fc_span_str(lists[i].name)))
             return &lists[i];
-    return NULL;
+    return nullptr;
 }
 
 static void add_lists(struct conversion *conv, struct fc_span catalogue, unsigned depth);
@@ -346,7 +346,7 @@ static void add_nested(struct conversion *conv, struct fc_span text, unsigned de
 {
     struct fc_json_skim skim;
     struct fc_span name, value;
-    struct fc_buf description = {0};
+    struct fc_buf description = {};
     const fc_rdf_id outer = conv->catalogue;
     bool has_lists = false, open = fc_json_skim_open(&skim, text) && skim.is_object;
     while (open && fc_json_skim_next(&skim, &name, &value)) {
@@ -403,7 +403,7 @@ static void add_items(struct conversion *conv, struct fc_span items, const struc
     struct fc_span item;
     const uint8_t *resident = items.data; /* the input before this point has been paged out */
     bool open = fc_json_skim_open(&skim, items);
-    while (open && conv->map.err == FC_OK && fc_json_skim_next(&skim, NULL, &item)) {
+    while (open && conv->map.err == FC_OK && fc_json_skim_next(&skim, nullptr, &item)) {
         add_item(conv, item, list, depth);
         fc_memory_page_out(&resident, item.data);
     }
@@ -415,7 +415,7 @@ static void add_items(struct conversion *conv, struct fc_span items, const struc
 static void add_lists(struct conversion *conv, struct fc_span catalogue, unsigned depth)
 {
     struct fc_json_skim skim;
-    struct fc_span name, value, found[LIST_COUNT] = {0};
+    struct fc_span name, value, found[LIST_COUNT] = {};
     (void)fc_json_skim_open(&skim, catalogue);
     while (fc_json_skim_next(&skim, &name, &value)) {
         const struct list *list = list_named(name);
@@ -493,7 +493,7 @@ static void set_url(struct conversion *conv, const struct fc_catalogue_file *fil
 static bool has_installed_context(const struct fc_catalogue *catalogue, struct fc_span text)
 {
     char url[256];
-    struct fc_buf context = {0};
+    struct fc_buf context = {};
     const struct fc_contexts installed = {.folder = catalogue->contexts.folder};
     copy_string(fc_json_skim_member(text, "@context"), url, sizeof url);
     bool found = fc_contexts_find(&installed, fc_span_str(url), &context) == FC_OK;
@@ -511,7 +511,7 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
     }
 
     set_url(&conv, file);
-    conv.catalogue = fc_json_map_node(&conv.map, NULL);
+    conv.catalogue = fc_json_map_node(&conv.map, nullptr);
     const bool found = add_top_level(&conv, file->bytes);
     add_embedded(&conv);
     fc_buf_finish(&conv.used_keys);

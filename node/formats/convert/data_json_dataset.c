@@ -65,7 +65,7 @@ static const char *text_of(struct fc_json_map *map, const struct fc_json_view *v
 static const char *without_html(struct fc_json_map *map, const char *text)
 {
     const struct fc_span html = fc_span_str(text);
-    char *copy = fc_html_may_have_markup(html) ? fc_arena_copy(&map->arena, html) : NULL;
+    char *copy = fc_html_may_have_markup(html) ? fc_arena_copy(&map->arena, html) : nullptr;
     if (!copy)
         return text;
     copy[fc_html_to_text(copy, html.len)] = 0;
@@ -172,12 +172,12 @@ static void add_identifier(struct fc_json_map *map, fc_rdf_id subject, const cha
  * envelope, which gives only its two corners: "[[x,y],[x,y]]". */
 static const char *spatial_text(struct fc_json_map *map, const struct fc_json_view *value)
 {
-    struct fc_buf json = {0};
+    struct fc_buf json = {};
     const char *type = fc_json_map_text(map, value, "type");
     bool envelope = type && fc_ascii_eq(fc_span_str(type), "envelope");
     if (!fc_json_view_is_object(value))
         return text_of(map, value);
-    const struct fc_json_view *corners = envelope ? value->first : NULL;
+    const struct fc_json_view *corners = envelope ? value->first : nullptr;
     while (corners && !fc_ascii_eq(corners->name, "coordinates"))
         corners = corners->next;
     fc_json_view_write(corners ? corners : value, &json);
@@ -214,7 +214,7 @@ static void add_spatial(struct fc_json_map *map, fc_rdf_id subject, const char *
     if (!text[0] || fc_ascii_begins(fc_span_str(text), "http")) {
         fc_json_map_add(map, subject, property, FC_JSON_AS_RESOURCE, text);
     } else if (!fc_coverage_add_coordinates(map, subject, property, text)) {
-        fc_rdf_id node = fc_json_map_node(map, NULL);
+        fc_rdf_id node = fc_json_map_node(map, nullptr);
         bool is_geometry = strchr("{<", text[0]) || fc_bbox_parse(fc_span_str(text), &box);
         fc_json_map_link(map, subject, property, node);
         fc_json_map_add(map, node, FC_RDF_TYPE, FC_JSON_AS_IRI, FC_DCT "Location");
@@ -243,7 +243,7 @@ static const struct fc_json_shape publisher = {FC_FOAF "Agent", publisher_rules}
 FC_JSON_SHAPE(contact, FC_VCARD "Kind",
               FC_JSON_CUSTOM("fn|organization-name", FC_VCARD "fn", add_name, ONE),
               FC_JSON_RULE("hasEmail", FC_VCARD "hasEmail", MAILTO, 0));
-FC_JSON_SHAPE(contacts, NULL, FC_JSON_NODE("contactPoint", FC_DCAT "contactPoint", &contact, 0));
+FC_JSON_SHAPE(contacts, nullptr, FC_JSON_NODE("contactPoint", FC_DCAT "contactPoint", &contact, 0));
 
 /* Version 1.0 has the name in contactPoint, and the address beside it. */
 FC_JSON_SHAPE(flat_contact, FC_VCARD "Kind",
@@ -292,7 +292,8 @@ FC_JSON_SHAPE(own_file, FC_DCAT "Distribution",
               FC_JSON_RULE("accessURL", FC_DCAT "accessURL", IRI, FC_JSON_RULE_REQUIRED),
               FC_JSON_RULE("format", FC_DCT "format", FORMAT, ONE));
 FC_JSON_SHAPE(api, FC_DCAT "Distribution", FC_JSON_RULE("", FC_DCAT "accessURL", IRI, 0));
-FC_JSON_SHAPE(implicit_distribution, NULL, FC_JSON_NODE("", FC_DCAT "distribution", &own_file, 0));
+FC_JSON_SHAPE(implicit_distribution, nullptr,
+              FC_JSON_NODE("", FC_DCAT "distribution", &own_file, 0));
 
 static const struct fc_json_rule dataset_rules[] = {
     FC_JSON_RULE("title", FC_DCT "title", TEXT, 0),
@@ -359,5 +360,5 @@ void fc_data_json_describe(struct fc_json_map *map, fc_rdf_id node,
         fc_json_map_nest(map, node, FC_DCAT "contactPoint", &flat_contact, fields);
     if (!fc_json_map_find(map, fields, "distribution"))
         fc_json_map_describe(map, node, &implicit_distribution, fields);
-    map->ctx = NULL;
+    map->ctx = nullptr;
 }

@@ -45,7 +45,7 @@ static const char *identifier_url(struct fc_xml_map *map, const struct fc_xml_no
             return fc_xml_sprintf(map, "%s%s", resolvers[i].url, fc_xml_escape(map, text, false));
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
@@ -65,7 +65,7 @@ static void add_code(struct fc_xml_map *map, struct fc_xml_subject *subject,
     if (code && code->iri)
         fc_xml_add_iri(map, subject, rule->property, code->iri);
     else
-        fc_xml_add_text(map, subject, rule->property, node->text, NULL);
+        fc_xml_add_text(map, subject, rule->property, node->text, nullptr);
 }
 
 /* Converts one rights element. The first case that applies decides:
@@ -92,7 +92,7 @@ static void add_rights(struct fc_xml_map *map, struct fc_xml_subject *subject,
     } else if (license && license->iri) {
         fc_xml_add_iri(map, subject, FC_DCT "license", license->iri);
     } else if (license) {
-        fc_xml_add_text(map, subject, FC_DCT "license", name, NULL);
+        fc_xml_add_text(map, subject, FC_DCT "license", name, nullptr);
     } else {
         fc_xml_add_text(map, &statement, FC_DCT "description", node->text,
                         fc_xml_text(node, "@lang"));
@@ -150,8 +150,8 @@ static void add_polygon(struct fc_xml_map *map, struct fc_xml_subject *subject,
                         const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     struct fc_xml_subject place = fc_xml_child(subject, rule->property, FC_DCT "Location");
-    struct fc_buf ring = {0};
-    const char *first = NULL, *last = NULL;
+    struct fc_buf ring = {};
+    const char *first = nullptr, *last = nullptr;
     for (const struct fc_xml_node *const *at = fc_xml_select(map, node, "polygonPoint"); *at;
          at++) {
         last = fc_xml_sprintf(map, "%s %s", fc_xml_text(*at, "pointLongitude"),
@@ -216,7 +216,7 @@ static const struct fc_xml_rule other_identifier[] = {
 
 static const struct fc_xml_rule location[] = {
     FC_XML_RULE("geoLocationPlace", SKOS "prefLabel", FC_XML_TEXT),
-    CALL("geoLocationBox|geoLocationPoint", NULL, add_box), FC_XML_END};
+    CALL("geoLocationBox|geoLocationPoint", nullptr, add_box), FC_XML_END};
 
 static const struct fc_xml_rule attached_file[] = {
     FC_XML_RULE(".", FC_DCAT "accessURL", FC_XML_IRI),
@@ -228,7 +228,7 @@ static const struct fc_xml_rule resource[] = {
     CALL("identifier", FC_DCAT "landingPage", add_link),
     NODE("alternateIdentifiers/*", ADMS "identifier", ADMS "Identifier", other_identifier),
     FC_XML_RULE(
-        ".", NULL, FC_XML_CALL, .call = fc_xml_map_titles,
+        ".", nullptr, FC_XML_CALL, .call = fc_xml_map_titles,
         .type = "titles/title[!titleType=AlternativeTitle|Subtitle|Other|TranslatedTitle],titles/"
                 "title[titleType=TranslatedTitle]"),
     FC_XML_RULE("titles/title", FC_DCT "title", FC_XML_TEXT, .once = true),
@@ -236,7 +236,7 @@ static const struct fc_xml_rule resource[] = {
                 FC_XML_TEXT),
     FC_XML_RULE("descriptions/description,description", FC_DCT "description", FC_XML_TEXT),
     NODE("creators/creator", FC_DCT "creator", FC_FOAF "Agent", agent),
-    FC_XML_RULE(".", NULL, FC_XML_CALL, .call = fc_xml_map_credit,
+    FC_XML_RULE(".", nullptr, FC_XML_CALL, .call = fc_xml_map_credit,
                 .type = "creators/*/creatorName"),
     NODE("contributors/*[!contributorType=ContactPerson]", FC_DCT "contributor", FC_FOAF "Agent",
          agent),
@@ -302,7 +302,7 @@ static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
         .iri = reader->key ? reader->key : identifier_url(&map, fc_xml_first(record, "identifier")),
         .type = is_dataset(record) ? FC_DCAT "Dataset" : FC_DCAT "Resource"};
     if (subject.iri && !fc_iri_ok(subject.iri))
-        subject.iri = NULL;
+        subject.iri = nullptr;
     fc_xml_map(&map, &subject, record, resource);
     if (subject.added)
         reader->records++;
@@ -337,7 +337,7 @@ static bool detect(struct fc_span text)
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
                            struct fc_error *error)
 {
-    return fc_datacite_add(catalogue, NULL, file->bytes, error);
+    return fc_datacite_add(catalogue, nullptr, file->bytes, error);
 }
 
 const struct fc_converter fc_datacite_converter = {"datacite", detect, convert};

@@ -60,7 +60,7 @@ const char *fc_dsp_to_dcat_endpoint(const struct fc_json_value *service)
         if (text)
             return text;
     }
-    return NULL;
+    return nullptr;
 }
 
 /* -- values ------------------------------------------------------------------------------------ */
@@ -91,7 +91,7 @@ static void put_value(struct reader *reader, struct fc_json *json, const char *n
 static void put_literal(struct reader *reader, struct fc_json *json, const char *name,
                         const struct fc_json_value *value)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     keep_first_error(reader, fc_json_dump(value, &text));
     fc_json_made(json, name, fc_buf_span(&text)); /* inserts JSON that is already serialised */
     fc_buf_finish(&text);
@@ -117,7 +117,7 @@ static void put_members(struct reader *reader, struct fc_json *json,
 {
     const char *endpoint = fc_dsp_to_dcat_endpoint(node);
     const struct fc_json_value *value;
-    void *cursor = NULL;
+    void *cursor = nullptr;
     for (const char *name; (name = fc_json_next(node, &cursor, &value));)
         if (strcmp(name, "@type") == 0)
             put_literal(reader, json, name, value);
@@ -134,7 +134,7 @@ static void put_members(struct reader *reader, struct fc_json *json,
  * would change the entry at every harvest. */
 static const char *stable_id(const char *id, enum role role)
 {
-    return role == SERVICE && id && !fc_dsp_upstream_is_key(id) ? NULL : id;
+    return role == SERVICE && id && !fc_dsp_upstream_is_key(id) ? nullptr : id;
 }
 
 static const size_t no_position = SIZE_MAX;
@@ -144,10 +144,10 @@ static void put_node(struct reader *reader, struct fc_json *json, const char *na
                      const struct fc_json_value *node, enum role role, size_t position)
 {
     struct fc_json *writer = fc_json_create();
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     const char *id = stable_id(fc_json_get_text(node, "@id"), role);
     bool is_rdf_id = role == OTHER_NODE && id && (fc_iri_ok(id) || strncmp(id, "_:", 2) == 0);
-    fc_json_object(writer, NULL);
+    fc_json_object(writer, nullptr);
     if (id)
         fc_json_text(writer, is_rdf_id ? "@id" : uid, id);
     if (position != no_position)
@@ -170,9 +170,9 @@ static void put_ordered(struct reader *reader, struct fc_json *json, const char 
         const struct fc_json_value *item = fc_json_at(array, i);
         if (fc_json_kind(item) == FC_JSON_OBJECT && !fc_json_get(item, "@id") &&
             !fc_json_get(item, "@value") && !fc_json_get(item, "@list"))
-            put_node(reader, json, NULL, item, OTHER_NODE, i);
+            put_node(reader, json, nullptr, item, OTHER_NODE, i);
         else
-            put_value(reader, json, NULL, item, OTHER_NODE);
+            put_value(reader, json, nullptr, item, OTHER_NODE);
     }
     fc_json_end(json);
 }
@@ -189,7 +189,7 @@ static const struct fc_json_value *find_service(const struct reader *reader, con
                 return service;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Writes a value that is given only by its id. A known service is written in full. A term that is
@@ -197,7 +197,7 @@ static const struct fc_json_value *find_service(const struct reader *reader, con
 static void put_reference(struct reader *reader, struct fc_json *json, const char *name,
                           const char *id, enum role role)
 {
-    const struct fc_json_value *service = role == SERVICE ? find_service(reader, id) : NULL;
+    const struct fc_json_value *service = role == SERVICE ? find_service(reader, id) : nullptr;
     if (service) {
         put_node(reader, json, name, service, role, no_position);
     } else if (role == TERM && !fc_iri_ok(id)) {
@@ -213,7 +213,7 @@ static void put_reference(struct reader *reader, struct fc_json *json, const cha
 static bool is_reference(const struct fc_json_value *node)
 {
     const struct fc_json_value *value;
-    void *cursor = NULL;
+    void *cursor = nullptr;
     const char *name = fc_json_next(node, &cursor, &value);
     return name && strcmp(name, "@id") == 0 && !fc_json_next(node, &cursor, &value);
 }
@@ -225,11 +225,11 @@ static void put_value(struct reader *reader, struct fc_json *json, const char *n
 {
     const struct fc_json_value *list = fc_json_get(value, "@list");
     const char *text = fc_json_as_text(value);
-    const char *type = role == TERM ? fc_json_get_text(value, FC_ODRL "type") : NULL;
+    const char *type = role == TERM ? fc_json_get_text(value, FC_ODRL "type") : nullptr;
     if (fc_json_kind(value) == FC_JSON_ARRAY) {
         fc_json_array(json, name);
         for (size_t i = 0; i < fc_json_count(value); i++)
-            put_value(reader, json, NULL, fc_json_at(value, i), role);
+            put_value(reader, json, nullptr, fc_json_at(value, i), role);
         fc_json_end(json);
     } else if (list) {
         fc_json_object(json, name);
@@ -346,11 +346,11 @@ static void put_dataset(struct reader *reader, const struct fc_json_value *node)
 {
     const char *id = fc_json_get_text(node, "@id");
     struct fc_json *json = fc_json_create();
-    struct fc_buf key = {0};
+    struct fc_buf key = {};
     const bool should_add = assign_key(reader, node, id, &key);
     keep_first_error(reader, fc_buf_check(&key));
     if (reader->err == FC_OK && should_add) {
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         if (key.len > 0)
             fc_json_span(json, "@id", fc_buf_span(&key));
         if (id && !fc_dsp_upstream_is_key(id))
@@ -450,10 +450,10 @@ static enum fc_err expand(struct fc_catalogue *catalogue, struct fc_span respons
         .ctx = catalogue, .load = load_context, .odd = report_diagnostic};
     const struct fc_ld_items *items;
     struct fc_ld *ld;
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     enum fc_err err = fc_ld_create(&options, &ld);
     if (err == FC_OK)
-        err = fc_ld_expand(ld, response, NULL, &items);
+        err = fc_ld_expand(ld, response, nullptr, &items);
     if (err == FC_OK)
         err = fc_ld_compact(ld, items, fc_span_str("{}"), &text);
     if (err == FC_E_FORMAT || err == FC_E_BOUND) {
@@ -461,7 +461,7 @@ static enum fc_err expand(struct fc_catalogue *catalogue, struct fc_span respons
         error->line = fc_ld_fault(ld)->line;
     }
     if (err == FC_OK)
-        err = fc_json_parse(fc_buf_span(&text), value, NULL);
+        err = fc_json_parse(fc_buf_span(&text), value, nullptr);
     fc_ld_destroy(ld);
     fc_buf_finish(&text);
     return err;
@@ -471,14 +471,15 @@ static enum fc_err add_datasets(struct fc_catalogue *catalogue, const char *name
                                 struct fc_span datasets, struct fc_error *error)
 {
     static const char before[] = "{\"@graph\":[", after[] = "]}";
-    struct fc_error found = {0};
-    struct fc_buf text = {0};
+    struct fc_error found = {};
+    struct fc_buf text = {};
     fc_buf_append(&text, before, sizeof before - 1);
     fc_buf_append(&text, datasets.data, datasets.len);
     fc_buf_append(&text, after, sizeof after - 1);
     enum fc_err err = fc_buf_check(&text);
     if (err == FC_OK)
-        err = fc_catalogue_add(catalogue, name, FC_RDF_JSON_LD, fc_buf_span(&text), NULL, &found);
+        err =
+            fc_catalogue_add(catalogue, name, FC_RDF_JSON_LD, fc_buf_span(&text), nullptr, &found);
     if (err != FC_OK && found.text[0])
         fc_error_set(error, err, "%s", found.text);
     fc_buf_finish(&text);
@@ -492,7 +493,7 @@ static enum fc_err read_response(struct reader reader, const char *name, struct 
                                  struct fc_span response, struct fc_error *error)
 {
     struct fc_catalogue *catalogue = reader.catalogue;
-    struct fc_json_value *value = NULL;
+    struct fc_json_value *value = nullptr;
     reader.err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
     catalogue->odds.file = name;
     if (reader.err != FC_OK)
@@ -504,7 +505,7 @@ static enum fc_err read_response(struct reader reader, const char *name, struct 
             fc_error_set(error, FC_E_FORMAT, "the response is not a Dataspace Protocol catalogue");
     }
     if (reader.err == FC_OK) {
-        const struct scope scope = {NULL, value, fc_dsp_member(value, "participantId"),
+        const struct scope scope = {nullptr, value, fc_dsp_member(value, "participantId"),
                                     connector.len > 0 ? connector
                                                       : connector_of_catalogue(value, connector)};
         read_catalogue(&reader, &scope);

@@ -45,7 +45,7 @@ static const char *date_property(const char **date)
             return qualifiers[i][1];
         }
     }
-    return fc_ascii_digit((uint8_t)**date) ? NULL : FC_DCT "date";
+    return fc_ascii_digit((uint8_t)**date) ? nullptr : FC_DCT "date";
 }
 
 bool fc_oai_is_license_url(const char *url)
@@ -57,11 +57,11 @@ bool fc_oai_is_license_url(const char *url)
 const struct fc_code *fc_oai_license_in(const char *text)
 {
     const struct fc_code *code = fc_code_find(FC_CODES_LICENSE, fc_span_str(text));
-    struct fc_license_mentions found = {0};
+    struct fc_license_mentions found = {};
     if (code)
         return code;
     fc_license_mentions_add(fc_span_str(text), &found);
-    return found.count == 1 && !found.restriction ? found.codes[0] : NULL;
+    return found.count == 1 && !found.restriction ? found.codes[0] : nullptr;
 }
 
 /* An identifier that is a globally unique IRI is the key itself. Any other is unique only within
@@ -94,16 +94,16 @@ static void add_dates(struct fc_xml_map *map, struct fc_xml_subject *subject,
         const char *text = (*at)->text, *property = date_property(&text);
         if (!property && (!earliest[0] || strcmp(text, earliest) < 0)) {
             /* The earliest so far is superseded. At first it is "", which adds nothing. */
-            fc_xml_add_text(map, subject, rule->property, earliest, NULL);
+            fc_xml_add_text(map, subject, rule->property, earliest, nullptr);
             earliest = text;
         } else if (property || strcmp(text, earliest) != 0) {
-            fc_xml_add_text(map, subject, property ? property : rule->property, text, NULL);
+            fc_xml_add_text(map, subject, property ? property : rule->property, text, nullptr);
         }
     }
     fc_xml_add_text(map, subject,
                     fc_xml_has_property(subject, FC_DCT "issued") ? rule->property
                                                                   : FC_DCT "issued",
-                    earliest, NULL);
+                    earliest, nullptr);
 }
 
 /* Converts one rights element, which may hold an access level, a URL, the name of a licence or free
@@ -142,13 +142,13 @@ static const char *url_of(struct fc_xml_map *map, const char *text)
         doi += strlen("doi:");
     if (strncmp(doi, "10.", 3) == 0 && strchr(doi, '/'))
         text = fc_xml_sprintf(map, "https://doi.org/%s", doi);
-    return fc_xml_is_url(text) && fc_iri_ok(text) ? text : NULL;
+    return fc_xml_is_url(text) && fc_iri_ok(text) ? text : nullptr;
 }
 
 /* The first identifier that is the URL of a page, or else a DOI; NULL if there is none. */
 static const char *landing_page_of(struct fc_xml_map *map, const struct fc_xml_node *record)
 {
-    const char *doi = NULL;
+    const char *doi = nullptr;
     for (const struct fc_xml_node *const *at = fc_xml_select(map, record, "**/identifier"); *at;
          at++) {
         const char *url = url_of(map, (*at)->text);
@@ -170,8 +170,9 @@ static void add_file(struct fc_xml_map *map, struct fc_xml_subject *subject,
     struct fc_xml_subject file = fc_xml_child(subject, rule->property, FC_DCAT "Distribution");
     const char *url = node->text;
     const char *format =
-        fc_xml_is_url(url) && !strstr(url, "doi.org/") ? fc_xml_file_format(url) : NULL;
-    const struct fc_code *code = format ? fc_code_find(FC_CODES_FORMAT, fc_span_str(format)) : NULL;
+        fc_xml_is_url(url) && !strstr(url, "doi.org/") ? fc_xml_file_format(url) : nullptr;
+    const struct fc_code *code =
+        format ? fc_code_find(FC_CODES_FORMAT, fc_span_str(format)) : nullptr;
     if (code) {
         fc_xml_add_iri(map, &file, FC_DCAT "accessURL", url);
         fc_xml_add_iri(map, &file, FC_DCAT "downloadURL", url);
@@ -187,7 +188,8 @@ static void add_download(struct fc_xml_map *map, struct fc_xml_subject *subject,
         return;
     struct fc_xml_subject file = fc_xml_child(subject, rule->property, FC_DCAT "Distribution");
     const char *format = fc_xml_file_format(node->text);
-    const struct fc_code *code = format ? fc_code_find(FC_CODES_FORMAT, fc_span_str(format)) : NULL;
+    const struct fc_code *code =
+        format ? fc_code_find(FC_CODES_FORMAT, fc_span_str(format)) : nullptr;
     fc_xml_add_iri(map, &file, FC_DCAT "accessURL", node->text);
     if (code) {
         fc_xml_add_iri(map, &file, FC_DCAT "downloadURL", node->text);
@@ -241,12 +243,12 @@ static void add_coverage(struct fc_xml_map *map, struct fc_xml_subject *subject,
  * Elements are matched at any depth because some servers wrap them in others. Many servers also add
  * terms of qualified Dublin Core. */
 static const struct fc_xml_rule rules[] = {
-    FC_XML_RULE(".", NULL, FC_XML_CALL, .call = fc_xml_map_titles, .type = "**/title"),
+    FC_XML_RULE(".", nullptr, FC_XML_CALL, .call = fc_xml_map_titles, .type = "**/title"),
     FC_XML_RULE("**/alternative", FC_DCT "alternative", FC_XML_TEXT),
     FC_XML_RULE("**/description|abstract", FC_DCT "description", FC_XML_TEXT),
     FC_XML_RULE("**/subject", FC_DCAT "keyword", FC_XML_TEXT),
     FC_XML_RULE("**/creator", FC_DCT "creator", FC_XML_AGENT),
-    FC_XML_RULE(".", NULL, FC_XML_CALL, .call = fc_xml_map_credit, .type = "**/creator"),
+    FC_XML_RULE(".", nullptr, FC_XML_CALL, .call = fc_xml_map_credit, .type = "**/creator"),
     FC_XML_RULE("**/publisher", FC_DCT "publisher", FC_XML_AGENT, .once = true),
     FC_XML_RULE("**/contributor", FC_DCT "contributor", FC_XML_AGENT),
     FC_XML_RULE("**/type", FC_DCT "type", FC_XML_TEXT),
@@ -289,7 +291,7 @@ static void describe_record(struct fc_xml_map *map, const char *key,
     for (at = fc_xml_select(map, record, "**/publisher"); *at; at++) {
         struct fc_xml_subject agent = fc_xml_child(&subject, FC_DCT "contributor", FC_FOAF "Agent");
         if (has_publisher)
-            fc_xml_add_text(map, &agent, FC_FOAF "name", (*at)->text, NULL);
+            fc_xml_add_text(map, &agent, FC_FOAF "name", (*at)->text, nullptr);
         else if ((*at)->text[0])
             has_publisher = true;
     }
@@ -323,7 +325,7 @@ static bool is_record(void *ctx, const char *name, const char **attributes, unsi
 static void add_saved_record(struct fc_xml_map *map, struct reader *reader,
                              const struct fc_xml_node *record)
 {
-    struct fc_buf key = {0};
+    struct fc_buf key = {};
     const char *id = fc_xml_text(record, "header/identifier");
     const struct fc_xml_node *content =
         fc_xml_first(record, "header") ? fc_xml_first(record, "metadata") : record;

@@ -86,13 +86,14 @@ static void add_time(struct fc_json_map *map, fc_rdf_id subject, const char *pro
     const struct fc_json_view *interval = fc_json_view_get(time, "interval");
     const char *start = fc_json_map_text(map, time, "timestamp|date"), *end = start;
     if (fc_json_view_is_array(interval) && interval->count == 2) {
-        start = fc_json_view_is(interval->first, "..") ? NULL : fc_json_view_text(interval->first);
+        start =
+            fc_json_view_is(interval->first, "..") ? nullptr : fc_json_view_text(interval->first);
         end = fc_json_view_is(interval->first->next, "..")
-                  ? NULL
+                  ? nullptr
                   : fc_json_view_text(interval->first->next);
     }
     if (start || end) {
-        fc_rdf_id node = fc_json_map_node(map, NULL);
+        fc_rdf_id node = fc_json_map_node(map, nullptr);
         fc_json_map_add(map, node, FC_RDF_TYPE, FC_JSON_AS_IRI, FC_DCT "PeriodOfTime");
         fc_json_map_add(map, node, FC_DCAT "startDate", FC_JSON_AS_DATE, start);
         fc_json_map_add(map, node, FC_DCAT "endDate", FC_JSON_AS_DATE, end);
@@ -100,7 +101,7 @@ static void add_time(struct fc_json_map *map, fc_rdf_id subject, const char *pro
     }
 }
 
-FC_JSON_SHAPE(linked_licenses, NULL,
+FC_JSON_SHAPE(linked_licenses, nullptr,
               FC_JSON_RULE("links[rel=license].href", FC_DCT "license", LICENSE, 0));
 
 /* Adds the licence that the record names if it is a known one, else its licence links, else the
@@ -111,7 +112,7 @@ static void add_licenses(struct fc_json_map *map, fc_rdf_id subject,
     const char *name = fc_json_map_text(map, record, "properties.license");
     const char *link = fc_json_map_text(map, record, "links[rel=license].href");
     if (name && (strcmp(name, "other") == 0 || strcmp(name, "various") == 0))
-        name = NULL;
+        name = nullptr;
     if (link && !(name && fc_code_find(FC_CODES_LICENSE, fc_span_str(name))))
         fc_json_map_describe(map, subject, &linked_licenses, record);
     else
@@ -120,13 +121,13 @@ static void add_licenses(struct fc_json_map *map, fc_rdf_id subject,
 
 /* The property for each link relation; NULL if such a link is not converted here. Links with any
  * other relation, or none, lead to the data. */
-static const char *const relations[][2] = {{"self", NULL},
-                                           {"alternate", NULL},
-                                           {"collection", NULL},
-                                           {"root", NULL},
-                                           {"parent", NULL},
-                                           {"license", NULL},
-                                           {"profile", NULL},
+static const char *const relations[][2] = {{"self", nullptr},
+                                           {"alternate", nullptr},
+                                           {"collection", nullptr},
+                                           {"root", nullptr},
+                                           {"parent", nullptr},
+                                           {"license", nullptr},
+                                           {"profile", nullptr},
                                            {"canonical", FC_DCAT "landingPage"},
                                            {"about", FC_DCAT "landingPage"},
                                            {"information", FC_FOAF "page"},
@@ -170,13 +171,14 @@ static void add_link(struct fc_json_map *map, fc_rdf_id subject, const char *pro
         return;
     }
 
-    fc_rdf_id node = fc_json_map_node(map, NULL);
+    fc_rdf_id node = fc_json_map_node(map, nullptr);
     fc_json_map_describe(map, node, &distribution, link);
     if (rel && (strcmp(rel, "enclosure") == 0 || strcmp(rel, "download") == 0))
         fc_json_map_add(map, node, FC_DCAT "downloadURL", FC_JSON_AS_IRI, href);
     const char *format = protocol ? protocol : fc_json_map_text(map, link, "type");
-    const struct fc_code *code = format ? fc_code_find(FC_CODES_FORMAT, fc_span_str(format)) : NULL;
-    fc_json_map_add(map, node, FC_DCT "format", FC_JSON_AS_FORMAT, code ? format : NULL);
+    const struct fc_code *code =
+        format ? fc_code_find(FC_CODES_FORMAT, fc_span_str(format)) : nullptr;
+    fc_json_map_add(map, node, FC_DCT "format", FC_JSON_AS_FORMAT, code ? format : nullptr);
     add_licenses(map, node, record->fields);
     fc_json_map_link(map, subject, property, node);
 }
@@ -226,7 +228,7 @@ static const char *class_of(const char *type)
 static const char *key_of(struct fc_json_map *map, struct fc_span items, const char *id,
                           const char *self)
 {
-    const char *items_path = self ? strstr(self, "/items/") : NULL;
+    const char *items_path = self ? strstr(self, "/items/") : nullptr;
     if (items.len == 0 && items_path)
         items = fc_span(self, (size_t)(items_path - self) + strlen("/items"));
     if (fc_iri_is_absolute(items) && fc_rdf_iri_ok(items)) {
@@ -247,7 +249,7 @@ void fc_ogc_record_add(struct fc_json_map *map, struct fc_span items,
     const char *self = fc_json_map_text(map, fields, "links[rel=self].href");
     if (!id) {
         fc_json_map_report(map, "the record is skipped: it has no id");
-        fc_inventory_record(&map->catalogue->inventory, map->record, NULL);
+        fc_inventory_record(&map->catalogue->inventory, map->record, nullptr);
         map->catalogue->inventory.unidentified++;
         return;
     }
@@ -267,7 +269,7 @@ void fc_ogc_record_add(struct fc_json_map *map, struct fc_span items,
                             .is_service = strcmp(shape.type, FC_DCAT "DataService") == 0};
     map->record = id;
     map->ctx = &record;
-    map->base = fc_ascii_begins(fc_span_str(key), "http") ? key : NULL;
+    map->base = fc_ascii_begins(fc_span_str(key), "http") ? key : nullptr;
     map->language = fc_json_map_text(map, fields, "properties.language.code");
 
     fc_rdf_id node = fc_json_map_node(map, key);
@@ -276,8 +278,8 @@ void fc_ogc_record_add(struct fc_json_map *map, struct fc_span items,
     fc_json_map_add(map, node, FC_FOAF "isPrimaryTopicOf", FC_JSON_AS_IRI, original);
     fc_inventory_record(&map->catalogue->inventory, id, key);
 
-    map->ctx = NULL;
-    map->base = map->language = NULL;
+    map->ctx = nullptr;
+    map->base = map->language = nullptr;
 }
 
 /* -- files ------------------------------------------------------------------------------------- */
@@ -309,7 +311,7 @@ static bool detect(struct fc_span text)
     struct fc_span feature;
     if (!fc_json_skim_open(&skim, fc_json_skim_member(text, "features")))
         return is_record(text);
-    for (int i = 0; i < SAMPLE && fc_json_skim_next(&skim, NULL, &feature); i++)
+    for (int i = 0; i < SAMPLE && fc_json_skim_next(&skim, nullptr, &feature); i++)
         if (is_record(feature))
             return true;
     return false;
@@ -320,7 +322,7 @@ static void add_feature(struct fc_json_map *map, struct fc_json_sequence *sequen
 {
     const struct fc_json_view *record = fc_json_sequence_load(sequence, map, text);
     if (record)
-        fc_ogc_record_add(map, fc_span(NULL, 0), record);
+        fc_ogc_record_add(map, fc_span(nullptr, 0), record);
 }
 
 static void add_value(struct fc_json_map *map, const struct fc_catalogue_file *file,
@@ -332,13 +334,13 @@ static void add_value(struct fc_json_map *map, const struct fc_catalogue_file *f
     (void)file;
     if (is_list) {
         struct fc_span feature;
-        while (fc_json_skim_next(&skim, NULL, &feature))
+        while (fc_json_skim_next(&skim, nullptr, &feature))
             add_feature(map, sequence, feature);
     } else {
         add_feature(map, sequence, value);
     }
 
-    sequence->malformed_at = is_list && skim.broken ? skim.at : NULL;
+    sequence->malformed_at = is_list && skim.broken ? skim.at : nullptr;
     if (fc_json_skim_count(fc_json_skim_member(value, "numberMatched"), &total))
         fc_json_sequence_add_total(map, total);
 }

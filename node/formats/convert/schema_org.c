@@ -76,8 +76,9 @@ struct shape {
 };
 
 /* Rows that convert all values, only the preferred one, and values that are nodes. */
-#define ALL(meaning, property, form) {FC_PROP_##meaning, property, FC_JSON_AS_##form, false, NULL}
-#define ONE(meaning, property, form) {FC_PROP_##meaning, property, FC_JSON_AS_##form, true, NULL}
+#define ALL(meaning, property, form)                                                               \
+    {FC_PROP_##meaning, property, FC_JSON_AS_##form, false, nullptr}
+#define ONE(meaning, property, form) {FC_PROP_##meaning, property, FC_JSON_AS_##form, true, nullptr}
 #define NODE(meaning, property, only_best, shape)                                                  \
     {FC_PROP_##meaning, property, FC_JSON_AS_NODE, only_best, shape}
 
@@ -174,12 +175,13 @@ static const char *schema_name(const struct fc_rdf *rdf, fc_rdf_id id)
     for (size_t i = 0; term.kind == FC_RDF_IRI && i < sizeof namespaces / sizeof *namespaces; i++)
         if (fc_span_begins(term.text, fc_span_str(namespaces[i])))
             return (const char *)term.text.data + strlen(namespaces[i]);
-    return NULL;
+    return nullptr;
 }
 
 bool fc_schema_org_is_dataset(const struct fc_rdf *rdf, const struct fc_rdf_triple *triple)
 {
-    const char *name = fc_rdf_is(rdf, triple->p, FC_RDF_TYPE) ? schema_name(rdf, triple->o) : NULL;
+    const char *name =
+        fc_rdf_is(rdf, triple->p, FC_RDF_TYPE) ? schema_name(rdf, triple->o) : nullptr;
     return name && fc_vocabulary_class(&(struct fc_stmt_name){text_of(rdf, triple->o), name}) ==
                        FC_CLASS_DATASET;
 }
@@ -195,7 +197,7 @@ static struct statement_range statements_of(const struct conversion *conv, fc_rd
 /* Returns the statement of the preferred property with this meaning, or NULL if there is none. */
 static struct statement *best_statement(struct statement_range statements, enum fc_property meaning)
 {
-    struct statement *found = NULL;
+    struct statement *found = nullptr;
     for (struct statement *at = statements.at; at < statements.end; at++)
         if (at->meaning == meaning && (!found || at->rank < found->rank))
             found = at;
@@ -209,7 +211,7 @@ static const char *value_of(const struct conversion *conv, struct statement_rang
     const struct statement *found = best_statement(statements, meaning);
     if (found && fc_rdf_kind(conv->rdf, found->triple.o) != FC_RDF_BLANK)
         return text_of(conv->rdf, found->triple.o);
-    return NULL;
+    return nullptr;
 }
 
 /* -- values ------------------------------------------------------------------------------------ */
@@ -310,7 +312,7 @@ static void add_node(struct conversion *conv, fc_rdf_id subject, const struct ro
     if (is_bare_url && first->form != FC_JSON_AS_IRI) {
         fc_json_map_add(map, subject, row->property, FC_JSON_AS_IRI, text);
     } else if (literal || is_bare_url) {
-        fc_rdf_id node = fc_json_map_node(map, NULL);
+        fc_rdf_id node = fc_json_map_node(map, nullptr);
         fc_json_map_link(map, subject, row->property, node);
         fc_json_map_add(map, node, FC_RDF_TYPE, FC_JSON_AS_IRI, row->shape->type);
         fc_json_map_add(map, node, first->property, first->form, text);
@@ -328,7 +330,7 @@ static bool add_value(struct conversion *conv, const struct row *row, struct sta
     const struct fc_rdf_triple triple = statement->triple;
     const struct fc_span language = fc_rdf_term(conv->rdf, triple.o).language;
     bool converted = true;
-    conv->map.language = language.len > 0 ? (const char *)language.data : NULL;
+    conv->map.language = language.len > 0 ? (const char *)language.data : nullptr;
     if (row->shape) {
         add_node(conv, triple.s, row, triple.o);
     } else if (row->meaning == FC_PROP_GEOMETRY) {
@@ -414,7 +416,7 @@ static void describe_node(struct conversion *conv, fc_rdf_id node, const struct 
     if (conv->marks[node] & shape->bit)
         return;
     const struct statement_range statements = statements_of(conv, node);
-    const char *last_property = NULL; /* the last property that got a value */
+    const char *last_property = nullptr; /* the last property that got a value */
     conv->marks[node] |= shape->bit;
     fc_json_map_add(&conv->map, node, FC_RDF_TYPE, FC_JSON_AS_IRI, shape->type);
 
@@ -438,7 +440,7 @@ static void describe_node(struct conversion *conv, fc_rdf_id node, const struct 
 static bool is_listing(const struct fc_rdf *rdf, fc_rdf_id property)
 {
     static const char *const names[] = {"dataset", "itemListElement", "item", "mainEntity",
-                                        "hasPart", "dataFeedElement", NULL};
+                                        "hasPart", "dataFeedElement", nullptr};
     return fc_is_one_of(schema_name(rdf, property), names) ||
            fc_rdf_is(rdf, property, FC_DCAT "dataset");
 }
@@ -532,7 +534,7 @@ static void convert_all(struct conversion *conv)
                        *url = value_of(conv, statements, FC_PROP_URL);
             fc_arena_clear(&conv->map.arena);
             conv->map.record = title;
-            conv->page = url && fc_iri_is_absolute(fc_span_str(url)) ? url : NULL;
+            conv->page = url && fc_iri_is_absolute(fc_span_str(url)) ? url : nullptr;
             describe_node(conv, node, &schema_dataset);
             add_credit(conv, node, statements);
             convert_lists = true;
@@ -594,7 +596,7 @@ enum fc_err fc_schema_org_to_dcat(struct fc_catalogue *catalogue)
            terms = fc_rdf_term_count(conv.rdf);
     conv.originals = fc_spill_alloc(originals_bytes);
     conv.marks = fc_spill_alloc(terms);
-    catalogue->odds.file = NULL; /* for diagnostics: the statements' files are no longer known */
+    catalogue->odds.file = nullptr; /* for diagnostics: the statements' files are no longer known */
     if (conv.originals && conv.marks)
         convert_all(&conv);
     else

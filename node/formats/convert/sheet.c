@@ -22,7 +22,7 @@ static enum fc_err add_offer(void *ctx, const struct fc_sheet_offer *offer)
     }
     /* Attribute the following statements to this row, for error reports. */
     fc_rdf_lines_mark(catalogue->lines, catalogue->rdf, offer->row);
-    return fc_rdf_read(catalogue->rdf, FC_RDF_JSON_LD, offer->document, NULL, NULL,
+    return fc_rdf_read(catalogue->rdf, FC_RDF_JSON_LD, offer->document, nullptr, nullptr,
                        conversion->error);
 }
 

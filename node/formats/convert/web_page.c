@@ -110,7 +110,7 @@ static enum fc_err add_script(struct fc_catalogue *catalogue, const struct fc_ca
 {
     struct fc_catalogue trial = {.contexts = catalogue->contexts,
                                  .allows_lost_keys = catalogue->allows_lost_keys};
-    struct fc_buf json = {0};
+    struct fc_buf json = {};
     extract_json(script, &json);
     enum fc_err err = fc_buf_check(&json);
     if (err == FC_OK && json.len > 0) {

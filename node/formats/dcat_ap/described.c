@@ -59,7 +59,7 @@ void fc_dcat_described_destroy(struct fc_dcat_described *described)
  * hashing the set's name, `list`, which is "" for the described nodes. */
 static struct iri_digest digest_iri(const char *list, struct fc_span iri)
 {
-    struct fc_buf scratch = {0};
+    struct fc_buf scratch = {};
     struct fc_hash hash =
         fc_hash2("fedcat.dcat.iri", fc_span_str(list), fc_iri_strict(iri, &scratch));
     fc_buf_finish(&scratch);
@@ -90,12 +90,12 @@ enum fc_err fc_dcat_described_first(struct fc_dcat_described *described, const c
     *first = !find_source(described, digest);
     if (!*first)
         return FC_OK;
-    return record_source(described, digest, (struct source){0});
+    return record_source(described, digest, (struct source){});
 }
 
 bool fc_dcat_described_has(const struct fc_dcat_described *described, const char *iri)
 {
-    return find_source(described, digest_iri("", fc_span_str(iri))) != NULL;
+    return find_source(described, digest_iri("", fc_span_str(iri))) != nullptr;
 }
 
 /* Sets `*best` to the participant whose entry has precedence for an IRI. Returns FC_E_MISSING if no
@@ -351,7 +351,7 @@ enum fc_err fc_dcat_described_take(struct fc_dcat_described *described, struct f
         err = decide_nodes(&decisions, key, &is_copy);
     }
     if (err == FC_OK && is_copy)
-        fc_rdf_filter(rdf, keep_nothing, NULL);
+        fc_rdf_filter(rdf, keep_nothing, nullptr);
     if (err == FC_OK && !is_copy && decisions.any_blank)
         err = fc_dcat_details_make_blank(rdf, decisions.turns_blank, &described->blanks);
     if (err == FC_OK && !is_copy && decisions.any_dropped)

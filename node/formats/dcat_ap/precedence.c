@@ -40,7 +40,7 @@ void fc_dcat_members_finish(struct fc_dcat_members *members)
     }
     free(members->list);
     fc_hash_map_finish(&members->domains);
-    *members = (struct fc_dcat_members){0};
+    *members = (struct fc_dcat_members){};
 }
 
 enum fc_err fc_dcat_members_add(struct fc_dcat_members *members,
@@ -86,7 +86,7 @@ const struct fc_dcat_member *fc_dcat_members_find_by_url(struct fc_dcat_members 
      * index `i`. */
     size_t from = fc_lower_bound(i, members->count, strcmp(members->list[i].url, iri) < 0);
     bool found = from < members->count && iri[0] && strcmp(members->list[from].url, iri) == 0;
-    return found ? &members->list[from] : NULL;
+    return found ? &members->list[from] : nullptr;
 }
 
 static const struct fc_dcat_member *find_member(const struct fc_dcat_members *members,
@@ -95,14 +95,14 @@ static const struct fc_dcat_member *find_member(const struct fc_dcat_members *me
     for (size_t i = 0; i < members->count; i++)
         if (fc_hash_eq(&members->list[i].id, id))
             return &members->list[i];
-    return NULL;
+    return nullptr;
 }
 
 bool fc_dcat_members_is_foreign(const struct fc_dcat_members *members, const char *iri,
                                 const struct fc_hash *participant)
 {
     uint8_t folded[HOST_BYTES];
-    const struct fc_hash *owner = NULL;
+    const struct fc_hash *owner = nullptr;
     /* An export asks this of every node, so it looks up the host and its parent domains instead of
      * trying each member. */
     struct fc_span host = fold_host(fc_url_host(fc_span_str(iri)), folded);

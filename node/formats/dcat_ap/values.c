@@ -26,7 +26,7 @@ static const char *normalise_date(const char *text, char buffer[FC_DCAT_ROOM_BYT
     struct fc_date date;
     char time[32] = "", zone[8] = "";
     if (!fc_date_parse(fc_span_str(text), FC_DATE_ISO8601, &date))
-        return NULL;
+        return nullptr;
     /* Fractional seconds are kept, but cut to 15 characters. A year or a month is copied
      * unchanged. */
     if (date.precision == FC_DATE_TIME)
@@ -68,7 +68,7 @@ static bool is_duration(const char *at)
         bool fraction = in_time && len > 0 && at[len] == '.';
         if (fraction)
             len += 1 + strspn(at + len + 1, digits);
-        const char *part = len > 0 && at[len] ? strchr(parts, at[len]) : NULL;
+        const char *part = len > 0 && at[len] ? strchr(parts, at[len]) : nullptr;
         if (!part || (fraction && *part != 'S'))
             return false;
         parts = part + 1;
@@ -93,7 +93,7 @@ static bool is_decimal(struct fc_span text)
 static bool normalise_count(struct fc_span text, char buffer[FC_DCAT_ROOM_BYTES])
 {
     const char *start = (const char *)text.data;
-    char *end = NULL;
+    char *end = nullptr;
     if (consists_of(text, digits) && text.len < FC_DCAT_ROOM_BYTES) {
         fc_rdf_snprintf(buffer, FC_DCAT_ROOM_BYTES, "%s", start);
         return true;
@@ -102,7 +102,7 @@ static bool normalise_count(struct fc_span text, char buffer[FC_DCAT_ROOM_BYTES]
      * it. */
     double number = consists_of(text, "0123456789.+Ee") ? strtod(start, &end) : -1;
     fc_rdf_snprintf(buffer, FC_DCAT_ROOM_BYTES, "%.0f", number);
-    return end && !*end && number >= 0 && number < 1e15 && number == strtod(buffer, NULL);
+    return end && !*end && number >= 0 && number < 1e15 && number == strtod(buffer, nullptr);
 }
 
 /* Common names of file types, mapped to the EU's and IANA's vocabularies. */
@@ -123,8 +123,8 @@ static const struct {
     {"turtle", "RDF_TURTLE", "text/turtle"},
     {"n-triples", "RDF_N_TRIPLES", "application/n-triples"},
     {"atom", "ATOM", "application/atom+xml"},
-    {"rss", "RSS", NULL},
-    {"gpx", "GPX", NULL},
+    {"rss", "RSS", nullptr},
+    {"gpx", "GPX", nullptr},
     {"html", "HTML", "text/html"},
     {"txt", "TXT", "text/plain"},
     {"pdf", "PDF", "application/pdf"},
@@ -143,17 +143,17 @@ static const struct {
     {"jpeg", "JPEG", "image/jpeg"},
     {"jpg", "JPEG", "image/jpeg"},
     {"tiff", "TIFF", "image/tiff"},
-    {"geotiff", "GEOTIFF", NULL},
-    {"gtfs", "GTFS", NULL},
-    {"netcdf", "NETCDF", NULL},
+    {"geotiff", "GEOTIFF", nullptr},
+    {"gtfs", "GTFS", nullptr},
+    {"netcdf", "NETCDF", nullptr},
     {"parquet", "PARQUET", "application/vnd.apache.parquet"},
     {"pptx", "PPTX", "application/vnd.openxmlformats-officedocument.presentationml.presentation"},
     {"dxf", "DXF", "image/vnd.dxf"},
-    {"shp", "SHP", NULL},
-    {"wms", "WMS_SRVC", NULL},
-    {"wfs", "WFS_SRVC", NULL},
-    {"wmts", "WMTS_SRVC", NULL},
-    {"wcs", "WCS_SRVC", NULL},
+    {"shp", "SHP", nullptr},
+    {"wms", "WMS_SRVC", nullptr},
+    {"wfs", "WFS_SRVC", nullptr},
+    {"wmts", "WMTS_SRVC", nullptr},
+    {"wcs", "WCS_SRVC", nullptr},
 };
 
 enum { TYPES = sizeof types / sizeof types[0] };
@@ -247,26 +247,26 @@ static const char *normalise_literal(enum fc_dcat_value kind, struct fc_span tex
 {
     const char *start = (const char *)text.data;
     if (text.len >= FC_DCAT_ROOM_BYTES)
-        return NULL;
+        return nullptr;
     if (kind == FC_DCAT_DATE)
         return normalise_date(start, buffer);
     if (kind == FC_DCAT_COUNT)
-        return normalise_count(text, buffer) ? FC_XSD "nonNegativeInteger" : NULL;
+        return normalise_count(text, buffer) ? FC_XSD "nonNegativeInteger" : nullptr;
     fc_rdf_snprintf(buffer, FC_DCAT_ROOM_BYTES, "%s", start);
     if (kind == FC_DCAT_DECIMAL)
-        return is_decimal(text) ? FC_XSD "decimal" : NULL;
+        return is_decimal(text) ? FC_XSD "decimal" : nullptr;
     if (kind == FC_DCAT_DURATION)
-        return is_duration(start) ? FC_XSD "duration" : NULL;
+        return is_duration(start) ? FC_XSD "duration" : nullptr;
     /* The only remaining kind is FC_DCAT_HEX. */
     if (text.len % 2 == 0 && consists_of(text, "0123456789abcdefABCDEF"))
         return FC_XSD "hexBinary";
-    return NULL;
+    return nullptr;
 }
 
 /* Repairs an IRI that was written as a string literal. */
 static bool repair_iri(struct fc_span text, char buffer[FC_DCAT_ROOM_BYTES])
 {
-    struct fc_buf iri = {0};
+    struct fc_buf iri = {};
     fc_iri_repair(text, &iri);
     bool fits = !iri.failed && iri.len > 0 && iri.len < FC_DCAT_ROOM_BYTES;
     if (fits)
@@ -331,7 +331,7 @@ enum fc_dcat_verdict fc_dcat_value_fit(enum fc_dcat_value kind, const struct fc_
     case FC_DCAT_DURATION:
     case FC_DCAT_COUNT:
     case FC_DCAT_HEX:
-        type = term->kind == FC_RDF_LITERAL ? normalise_literal(kind, term->text, buffer) : NULL;
+        type = term->kind == FC_RDF_LITERAL ? normalise_literal(kind, term->text, buffer) : nullptr;
         if (!type)
             return FC_DCAT_UNFIT;
         *replacement = (struct fc_rdf_term){

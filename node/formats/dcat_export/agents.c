@@ -21,7 +21,7 @@ static bool is_agent_property(const struct fc_rdf *rdf, fc_rdf_id property)
                                         FC_DCT "rightsHolder",
                                         FC_DCAT "contactPoint",
                                         FC_PROV "agent",
-                                        NULL};
+                                        nullptr};
     return fc_span_is_one_of(fc_rdf_term(rdf, property).text, links);
 }
 
@@ -82,7 +82,7 @@ static enum fc_err copy_agent(struct agent_adder *adder, const struct fc_rdf *fr
     enum { DEPTH = 8 };
     bool record;
     fc_rdf_id id = fc_rdf_find_iri(from, iri);
-    struct copier copier = {from, to, adder->count++, NULL};
+    struct copier copier = {from, to, adder->count++, nullptr};
     /* A dataset, service or other resource that a catalogue would list is never an agent, even if
      * it is used as one. `record` is not needed. */
     if (id == FC_RDF_NONE || fc_dcat_entry_listed(from, id, &record))
@@ -100,8 +100,8 @@ static enum fc_err copy_agent(struct agent_adder *adder, const struct fc_rdf *fr
 static enum fc_err read_agent_from(struct agent_adder *adder, const struct fc_hash *participant,
                                    struct fc_span key, const char *iri, struct fc_rdf *agent)
 {
-    struct fc_buf content = {0};
-    struct fc_rdf *entry_graph = NULL;
+    struct fc_buf content = {};
+    struct fc_rdf *entry_graph = nullptr;
     struct fc_contexts contexts = *adder->contexts;
     enum fc_err err = contexts.entry(contexts.ctx, participant, key, &content);
     if (err == FC_OK)
@@ -136,7 +136,7 @@ static bool is_better(const struct credential_search *search, const struct fc_ha
 {
     struct fc_dcat_members *members = search->adder->others->members;
     const struct fc_dcat_member *owner =
-        members ? fc_dcat_members_find_by_url(members, search->iri) : NULL;
+        members ? fc_dcat_members_find_by_url(members, search->iri) : nullptr;
     const struct fc_hash *referrer = &search->adder->contexts->publisher;
     if (owner && !fc_hash_eq(&owner->id, participant))
         return false;
@@ -156,7 +156,7 @@ static enum fc_err consider_credential(void *ctx, const struct fc_hash *particip
                                        struct fc_span key)
 {
     struct credential_search *search = ctx;
-    struct fc_rdf *agent = NULL;
+    struct fc_rdf *agent = nullptr;
     size_t count = 0;
     if (!is_better(search, participant))
         return FC_OK;
@@ -200,19 +200,20 @@ static enum fc_err read_certificate(const struct agent_adder *adder, const char 
                                     struct fc_rdf *agent, struct fc_hash *participant)
 {
     const struct fc_dcat_member *member =
-        adder->others->members ? fc_dcat_members_find_by_url(adder->others->members, iri) : NULL;
+        adder->others->members ? fc_dcat_members_find_by_url(adder->others->members, iri) : nullptr;
     if (!member)
         return FC_OK;
     *participant = member->id;
     enum fc_err err = fc_dcat_say_iri(agent, iri, FC_RDF_TYPE, FC_FOAF "Agent");
     if (err != FC_OK)
         return err;
-    return fc_dcat_say_text(agent, iri, FC_FOAF "name", fc_span_str(member->name), NULL, NULL);
+    return fc_dcat_say_text(agent, iri, FC_FOAF "name", fc_span_str(member->name), nullptr,
+                            nullptr);
 }
 
 static enum fc_err add_agent(struct agent_adder *adder, const char *iri)
 {
-    struct fc_rdf *agent = NULL;
+    struct fc_rdf *agent = nullptr;
     struct fc_hash participant = {{0}};
     size_t count = 0;
     enum fc_err err = fc_rdf_create(&agent);
@@ -229,7 +230,7 @@ static enum fc_err add_agent(struct agent_adder *adder, const char *iri)
     }
 
     /* Merge what remains into the entry's graph. */
-    const struct fc_rdf_triple *triples = err == FC_OK ? fc_rdf_all(agent, &count) : NULL;
+    const struct fc_rdf_triple *triples = err == FC_OK ? fc_rdf_all(agent, &count) : nullptr;
     for (size_t i = 0; triples && i < count && err == FC_OK; i++) {
         struct fc_rdf_term s = fc_rdf_term(agent, triples[i].s),
                            p = fc_rdf_term(agent, triples[i].p);

@@ -62,16 +62,16 @@ static bool read_string(struct fast_reader *in, struct fc_span *text)
  * offset, or 0 if there is none. */
 static const struct fc_rdf_prefix *prefix_of(struct fc_span name, size_t *len)
 {
-    const uint8_t *colon = name.len ? memchr(name.data, ':', name.len) : NULL;
+    const uint8_t *colon = name.len ? memchr(name.data, ':', name.len) : nullptr;
     *len = colon ? (size_t)(colon - name.data) : 0;
     if (!colon)
-        return NULL;
+        return nullptr;
     const char *text = (const char *)name.data;
     for (const struct fc_rdf_prefix *each = fc_rdf_prefixes(); each->prefix; each++)
         if (each->prefix[0] == text[0] && strncmp(each->prefix, text, *len) == 0 &&
             !each->prefix[*len])
             return each;
-    return NULL;
+    return nullptr;
 }
 
 /* Expands a prefixed name such as "dct:title" into `buffer`, and points `*name` there. Any other
@@ -153,7 +153,7 @@ static bool add_literal(struct fast_reader *in, struct fc_span text, struct fc_s
 /* Reads a string, {"@id":...}, or {"@value":...} with either "@language" or "@type". */
 static bool read_value(struct fast_reader *in)
 {
-    static const struct fc_span none = {NULL, 0};
+    static const struct fc_span none = {nullptr, 0};
     struct fc_span text, extra;
     char buffer[NAME_BYTES];
     size_t bytes;
@@ -293,9 +293,9 @@ enum fc_err fc_dcat_written_read(struct fc_rdf *rdf, struct fc_span key, struct 
 {
     /* With a list for diagnostics (`odds`), the reader is lenient: an invalid value loses only that
      * value. */
-    struct fc_rdf_diagnostics diagnostics = {0};
+    struct fc_rdf_diagnostics diagnostics = {};
     struct fc_error error;
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     struct fast_reader in = {.parser = {.end = document.data + document.len, .arena = &arena}};
     size_t header_len;
     *read = false;

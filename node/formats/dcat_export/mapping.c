@@ -66,7 +66,7 @@ static bool is_link(const char *text)
 static void add_link(struct mapping *map, const char *subject, const char *predicate,
                      const char *url)
 {
-    struct fc_buf iri = {0};
+    struct fc_buf iri = {};
     if (!is_link(url) || map->err != FC_OK)
         return;
     for (const char *at = url; *at;) {
@@ -94,7 +94,7 @@ static void add_literal(struct mapping *map, const char *subject, const char *pr
 {
     if (map->err == FC_OK && text)
         map->err =
-            fc_dcat_say_text(map->rdf, subject, predicate, fc_span_str(text), datatype, NULL);
+            fc_dcat_say_text(map->rdf, subject, predicate, fc_span_str(text), datatype, nullptr);
 }
 
 /* `language` is that of untagged texts; it may be NULL. */
@@ -103,7 +103,7 @@ static void add_texts(struct mapping *map, const char *subject, const char *pred
 {
     for (uint32_t i = 0; i < texts.count && map->err == FC_OK; i++) {
         const struct fc_desc_text *text = &texts.items[i];
-        map->err = fc_dcat_say_text(map->rdf, subject, predicate, fc_span_str(text->text), NULL,
+        map->err = fc_dcat_say_text(map->rdf, subject, predicate, fc_span_str(text->text), nullptr,
                                     text->language ? text->language : language);
     }
 }
@@ -121,7 +121,7 @@ static void add_date(struct mapping *map, const char *subject, const char *predi
     bool valid = text && (fc_date_parse(fc_span_str(text), FC_DATE_XSD, &date) ||
                           (fc_date_parse(fc_span_str(text), FC_DATE_ISO8601, &date) &&
                            date.precision < FC_DATE_DAY));
-    add_literal(map, subject, predicate, text, valid ? types[date.precision] : NULL);
+    add_literal(map, subject, predicate, text, valid ? types[date.precision] : nullptr);
 }
 
 /* Links `subject` to a node of class `type`, and returns the node's name. That is `iri` if it is
@@ -143,18 +143,19 @@ static const char *add_child(struct mapping *map, const char *subject, const cha
 static void add_value(struct mapping *map, const char *subject, const struct value_rule *rule,
                       const struct fc_desc_value *value)
 {
-    const char *iri = value->code ? value->code->iri : NULL;
+    const char *iri = value->code ? value->code->iri : nullptr;
     struct blank blank;
     if (is_iri(value->iri) && (!iri || rule == &license))
         iri = value->iri;
     if (iri) {
         add_reference(map, subject, rule->property, iri);
     } else if (rule->type) {
-        const char *node = add_child(map, subject, rule->property, rule->type, NULL, &blank);
+        const char *node = add_child(map, subject, rule->property, rule->type, nullptr, &blank);
         if (value->code || value->labels.count == 0)
-            add_literal(map, node, rule->label, fc_desc_value_name(value, NULL, NULL), NULL);
+            add_literal(map, node, rule->label, fc_desc_value_name(value, nullptr, nullptr),
+                        nullptr);
         else
-            add_texts(map, node, rule->label, value->labels, NULL);
+            add_texts(map, node, rule->label, value->labels, nullptr);
     }
 }
 
@@ -196,11 +197,11 @@ static void add_agent(struct mapping *map, const char *predicate, const struct f
 {
     struct blank blank;
     if (agent->names.count == 0) {
-        add_reference(map, map->key, predicate, is_iri(agent->iri) ? agent->iri : NULL);
+        add_reference(map, map->key, predicate, is_iri(agent->iri) ? agent->iri : nullptr);
         return;
     }
     const char *node = add_child(map, map->key, predicate, FC_FOAF "Agent", agent->iri, &blank);
-    add_texts(map, node, FC_FOAF "name", agent->names, NULL);
+    add_texts(map, node, FC_FOAF "name", agent->names, nullptr);
     add_foaf_addresses(map, node, agent);
 }
 
@@ -216,8 +217,8 @@ static void add_agents(struct mapping *map)
     for (uint32_t i = 0; i < about->contacts.count; i++) {
         const struct fc_desc_agent *contact = &about->contacts.items[i];
         struct blank blank;
-        add_child(map, map->key, FC_DCAT "contactPoint", FC_VCARD "Kind", NULL, &blank);
-        add_texts(map, blank.label, FC_VCARD "fn", contact->names, NULL);
+        add_child(map, map->key, FC_DCAT "contactPoint", FC_VCARD "Kind", nullptr, &blank);
+        add_texts(map, blank.label, FC_VCARD "fn", contact->names, nullptr);
         add_addresses(map, blank.label, contact, vcard);
     }
 }
@@ -230,12 +231,12 @@ static void add_coverage(struct mapping *map)
     add_values(map, map->key, &place, about->places);
     for (uint32_t i = 0; i < about->area_count; i++) {
         const struct fc_bbox_wkt wkt = fc_bbox_wkt(&about->areas[i]);
-        add_child(map, map->key, place.property, place.type, NULL, &blank);
+        add_child(map, map->key, place.property, place.type, nullptr, &blank);
         add_literal(map, blank.label, FC_DCAT "bbox", wkt.text,
                     "http://www.opengis.net/ont/geosparql#wktLiteral");
     }
     for (uint32_t i = 0; i < about->period_count; i++) {
-        add_child(map, map->key, FC_DCT "temporal", FC_DCT "PeriodOfTime", NULL, &blank);
+        add_child(map, map->key, FC_DCT "temporal", FC_DCT "PeriodOfTime", nullptr, &blank);
         add_date(map, blank.label, FC_DCAT "startDate", about->periods[i].start);
         add_date(map, blank.label, FC_DCAT "endDate", about->periods[i].end);
     }
@@ -249,7 +250,7 @@ static void add_themes(struct mapping *map)
         if (is_iri(theme->iri))
             add_reference(map, map->key, FC_DCAT "theme", theme->iri);
         else
-            add_texts(map, map->key, FC_DCAT "keyword", theme->labels, NULL);
+            add_texts(map, map->key, FC_DCAT "keyword", theme->labels, nullptr);
     }
 }
 
@@ -264,8 +265,8 @@ static void add_classification(struct mapping *map)
         {{FC_DCT "accrualPeriodicity", FC_DCT "Frequency", RDFS_LABEL}, about->frequencies},
         {{FC_DCT "accessRights", FC_DCT "RightsStatement", RDFS_LABEL}, about->access_rights},
         {{FC_DCT "conformsTo", FC_DCT "Standard", FC_DCT "title"}, about->standards},
-        {{DCAT_AP "applicableLegislation", NULL, NULL}, about->legislation},
-        {{DCAT_AP "hvdCategory", NULL, NULL}, about->hvd_categories},
+        {{DCAT_AP "applicableLegislation", nullptr, nullptr}, about->legislation},
+        {{DCAT_AP "hvdCategory", nullptr, nullptr}, about->hvd_categories},
         {rights, about->rights},
     };
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++)
@@ -312,7 +313,7 @@ static void add_access(struct mapping *map, const char *node,
      * that DCAT-AP requires of one. */
     if (file->service && file->titles.count > 0 && has_link(file->access_urls)) {
         struct blank blank;
-        add_child(map, node, FC_DCAT "accessService", FC_DCAT "DataService", NULL, &blank);
+        add_child(map, node, FC_DCAT "accessService", FC_DCAT "DataService", nullptr, &blank);
         add_texts(map, blank.label, FC_DCT "title", file->titles, map->about->language);
         add_links(map, blank.label, FC_DCAT "endpointURL", file->access_urls);
     }
@@ -326,7 +327,7 @@ static void add_distribution(struct mapping *map, const struct fc_desc_distribut
     /* If the distribution is a service, its IRI names that service, so the distribution itself
      * becomes a blank node. */
     const char *node = add_child(map, map->key, FC_DCAT "distribution", FC_DCAT "Distribution",
-                                 file->service ? NULL : file->iri, &blank);
+                                 file->service ? nullptr : file->iri, &blank);
     add_texts(map, node, FC_DCT "title", file->titles, about->language);
     add_texts(map, node, FC_DCT "description", file->descriptions, about->language);
     add_access(map, node, file);
@@ -336,7 +337,7 @@ static void add_distribution(struct mapping *map, const struct fc_desc_distribut
                file->licenses.count > 0 ? file->licenses : about->own_licenses);
     add_date(map, node, FC_DCT "modified", file->modified);
     (void)snprintf(bytes, sizeof bytes, "%" PRIu64, file->bytes);
-    add_literal(map, node, FC_DCAT "byteSize", file->bytes ? bytes : NULL,
+    add_literal(map, node, FC_DCAT "byteSize", file->bytes ? bytes : nullptr,
                 FC_XSD "nonNegativeInteger");
 }
 
@@ -378,10 +379,10 @@ static void add_resource(struct mapping *map)
     add_texts(map, key, FC_DCT "description", about->descriptions, about->language);
     add_texts(map, key, FC_DCAT "keyword", about->keywords, about->language);
     for (uint32_t i = 0; i < about->identifiers.count; i++)
-        add_literal(map, key, FC_DCT "identifier", about->identifiers.items[i], NULL);
+        add_literal(map, key, FC_DCT "identifier", about->identifiers.items[i], nullptr);
     add_date(map, key, FC_DCT "issued", about->issued);
     add_date(map, key, FC_DCT "modified", about->modified);
-    add_literal(map, key, FC_DCAT "version", about->version, NULL);
+    add_literal(map, key, FC_DCAT "version", about->version, nullptr);
     add_links(map, key, FC_DCAT "landingPage", about->homepages);
     add_links(map, key, FC_FOAF "page", about->documentation);
     add_links(map, key, FC_DCT "source", about->sources);
@@ -407,7 +408,7 @@ static void add_participant(struct mapping *map, const char *iri)
 {
     const struct fc_description *about = map->about;
     add_reference(map, iri, FC_RDF_TYPE, FC_FOAF "Agent");
-    add_texts(map, iri, FC_FOAF "name", about->titles, NULL);
+    add_texts(map, iri, FC_FOAF "name", about->titles, nullptr);
     add_links(map, iri, FC_FOAF "homepage", about->homepages);
     for (uint32_t i = 0; i < about->contacts.count; i++)
         add_foaf_addresses(map, iri, &about->contacts.items[i]);

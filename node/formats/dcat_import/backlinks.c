@@ -105,7 +105,7 @@ void fc_dcat_backlinks_finish(struct fc_dcat_backlinks *links)
 {
     free(links->runs);
     free(links->flags);
-    *links = (struct fc_dcat_backlinks){0};
+    *links = (struct fc_dcat_backlinks){};
 }
 
 static int by_start(const void *triple, const void *run)
@@ -130,7 +130,7 @@ const struct fc_rdf_triple *fc_dcat_backlink_to(const struct fc_dcat_backlinks *
                                                 struct fc_dcat_backlink_run run, fc_rdf_id node)
 {
     if (!(links->flags[node] & ENTRY_OR_DISTRIBUTION))
-        return NULL;
+        return nullptr;
     /* Binary search: a run's objects are sorted as terms, not by id. */
     const struct fc_rdf_term sought = fc_rdf_term(rdf, node);
     for (size_t low = 0, high = run.count; low < high;) {
@@ -143,5 +143,5 @@ const struct fc_rdf_triple *fc_dcat_backlink_to(const struct fc_dcat_backlinks *
         else
             high = middle;
     }
-    return NULL;
+    return nullptr;
 }

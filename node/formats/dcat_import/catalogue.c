@@ -76,5 +76,5 @@ void fc_catalogue_finish(struct fc_catalogue *catalogue)
     fc_rdf_diagnostics_finish(&catalogue->odds);
     fc_arena_finish(&catalogue->file_names);
     fc_inventory_finish(&catalogue->inventory);
-    *catalogue = (struct fc_catalogue){.rdf = NULL};
+    *catalogue = (struct fc_catalogue){.rdf = nullptr};
 }

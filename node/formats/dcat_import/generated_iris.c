@@ -82,7 +82,7 @@ static struct fc_hash hash_of(const struct fc_rdf *rdf, fc_rdf_id node, unsigned
 
 struct fc_hash fc_dcat_content_hash(const struct fc_rdf *rdf, fc_rdf_id node)
 {
-    struct fc_hash_map memo = {0};
+    struct fc_hash_map memo = {};
     const struct fc_hash hash = hash_of(rdf, node, 0, &memo);
     fc_hash_map_finish(&memo);
     return hash;
@@ -101,7 +101,7 @@ static bool hash_value(const struct naming *naming, fc_rdf_id node, const char *
     struct fc_rdf_term term = fc_rdf_term(rdf, value);
     struct fc_rdf_term catalogue =
         catalogue_id == FC_RDF_NONE || fc_rdf_kind(rdf, catalogue_id) != FC_RDF_IRI
-            ? (struct fc_rdf_term){0}
+            ? (struct fc_rdf_term){}
             : fc_rdf_term(rdf, catalogue_id);
     fc_hasher_init(&hasher, "fedcat.unnamed.1");
     fc_hasher_add(&hasher, fc_span(property, strlen(property) + 1));

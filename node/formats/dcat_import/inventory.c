@@ -39,7 +39,7 @@ void fc_inventory_record(struct fc_inventory *inventory, const char *id, const c
 
 void fc_inventory_report_deletion(struct fc_inventory *inventory, const char *id)
 {
-    if (!add_record(&inventory->deleted, id, NULL))
+    if (!add_record(&inventory->deleted, id, nullptr))
         inventory->failed = true;
 }
 

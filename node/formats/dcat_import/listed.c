@@ -34,7 +34,7 @@ const char *fc_dcat_listed_implied_class(const struct fc_rdf *rdf,
         return FC_DCAT "Dataset";
     if (fc_rdf_is(rdf, triple->p, FC_DCAT "service"))
         return FC_DCAT "DataService";
-    return fc_rdf_is(rdf, triple->p, FC_DCAT "resource") ? FC_DCAT "Resource" : NULL;
+    return fc_rdf_is(rdf, triple->p, FC_DCAT "resource") ? FC_DCAT "Resource" : nullptr;
 }
 
 /* Whether the node has a class that can be listed; catalogues and series are datasets too. */
@@ -52,7 +52,7 @@ static bool has_class(const struct fc_rdf *rdf, fc_rdf_id id)
 static bool is_described(const struct fc_rdf *rdf, fc_rdf_id id)
 {
     size_t count;
-    return fc_rdf_of(rdf, id, &count) != NULL;
+    return fc_rdf_of(rdf, id, &count) != nullptr;
 }
 
 struct triple_list {
@@ -70,7 +70,7 @@ static enum fc_err append_triple(struct triple_list *list, struct fc_rdf_triple 
 
 enum fc_err fc_dcat_listed_classes(struct fc_rdf *rdf)
 {
-    struct triple_list missing = {0};
+    struct triple_list missing = {};
     const struct fc_dcat_lists lists = fc_dcat_lists_in(rdf);
     fc_rdf_id in_catalogue = fc_rdf_find_iri(rdf, FC_DCAT "inCatalog");
     size_t count;
@@ -151,7 +151,7 @@ static int by_iri(const void *a, const void *b, void *ctx)
 enum fc_err fc_dcat_listed_each_undescribed(const struct fc_rdf *rdf,
                                             void (*each)(void *ctx, const char *iri), void *ctx)
 {
-    struct triple_list undescribed = {0};
+    struct triple_list undescribed = {};
     const struct fc_dcat_lists lists = fc_dcat_lists_in(rdf);
     size_t count;
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);

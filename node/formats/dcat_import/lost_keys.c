@@ -36,7 +36,7 @@ static const struct fc_rdf_diagnostic *find_new(const struct fc_rdf_diagnostics 
         if (diagnostic->count > counts[i] && diagnostic->text[0] != '@')
             return diagnostic;
     }
-    return diagnostics->omitted[kind] > counts[FC_RDF_DIAGNOSTIC_KEPT] ? &unnamed : NULL;
+    return diagnostics->omitted[kind] > counts[FC_RDF_DIAGNOSTIC_KEPT] ? &unnamed : nullptr;
 }
 
 /* Without its prefix's definition, a key such as "terms:rights" is read as an IRI with the scheme
@@ -44,7 +44,7 @@ static const struct fc_rdf_diagnostic *find_new(const struct fc_rdf_diagnostics 
 static const char *unexpanded_name(const struct fc_rdf *rdf, fc_rdf_id property)
 {
     const char *iri = (const char *)fc_rdf_term(rdf, property).text.data;
-    return strstr(iri, "://") || strncmp(iri, "urn:", 4) == 0 ? NULL : iri;
+    return strstr(iri, "://") || strncmp(iri, "urn:", 4) == 0 ? nullptr : iri;
 }
 
 static const char *find_lost_key(const struct fc_catalogue *catalogue,
@@ -53,7 +53,7 @@ static const char *find_lost_key(const struct fc_catalogue *catalogue,
     const struct fc_rdf *rdf = catalogue->rdf;
     const struct fc_rdf_diagnostic *dropped =
         find_new(&catalogue->odds, FC_RDF_DIAGNOSTIC_KEY, before->keys);
-    const char *key = dropped ? dropped->text : NULL;
+    const char *key = dropped ? dropped->text : nullptr;
     size_t count, named_count;
     const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
     const struct fc_rdf_quad *named = fc_rdf_named(rdf, &named_count);
@@ -69,7 +69,7 @@ enum fc_err fc_lost_keys_check(struct fc_catalogue *catalogue,
 {
     const struct fc_rdf_diagnostic *context =
         find_new(&catalogue->odds, FC_RDF_DIAGNOSTIC_CONTEXT, before->contexts);
-    const char *key = context ? find_lost_key(catalogue, before) : NULL;
+    const char *key = context ? find_lost_key(catalogue, before) : nullptr;
     if (!key)
         return FC_OK;
     if (catalogue->allows_lost_keys) {

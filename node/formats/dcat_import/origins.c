@@ -40,7 +40,7 @@ static bool is_record(const struct fc_rdf *rdf, fc_rdf_id node, fc_rdf_id entry)
 /* Copies origins from records to their entries. */
 static enum fc_err copy_from_records(struct fc_rdf *rdf)
 {
-    struct fc_rdf_triple *origins = NULL;
+    struct fc_rdf_triple *origins = nullptr;
     size_t count, found = 0;
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     enum fc_err err = FC_OK;
@@ -118,7 +118,7 @@ bool fc_dcat_origins_agree(const struct fc_rdf *rdf, struct fc_span entry,
     size_t count = 0;
     struct fc_rdf_term term = {.kind = FC_RDF_IRI, .text = entry};
     fc_rdf_id id = fc_rdf_find(rdf, &term);
-    const struct fc_rdf_triple *triples = id == FC_RDF_NONE ? NULL : fc_rdf_of(rdf, id, &count);
+    const struct fc_rdf_triple *triples = id == FC_RDF_NONE ? nullptr : fc_rdf_of(rdf, id, &count);
     for (size_t i = 0; triples && i < count; i++)
         if (fc_dcat_is_origin(rdf, &triples[i]) &&
             !fc_span_contains(stored_document,

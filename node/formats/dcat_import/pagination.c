@@ -69,7 +69,7 @@ static uint64_t page_number(const char *address)
         bool starts_parameter = at > address && strchr("?&", at[-1]);
         bool ends_parameter = value[digits] == '\0' || value[digits] == '&';
         if (starts_parameter && ends_parameter && digits > 0 && digits < 10)
-            return strtoull(value, NULL, 10);
+            return strtoull(value, nullptr, 10);
     }
     return 0;
 }
@@ -129,10 +129,10 @@ static void scan_triple(struct page_scan *scan, const struct fc_rdf_triple *trip
         if (triple->p == scan->links[i])
             record_link(scan, triple, i, pages);
     if (triple->p == scan->per_page) {
-        *per_page = strtoull(text_of(rdf, triple->o), NULL, 10);
+        *per_page = strtoull(text_of(rdf, triple->o), nullptr, 10);
     } else if (triple->p == scan->total &&
                !fc_rdf_has_type(rdf, triple->s, FC_DCAT "Dataset")) { /* not a dataset's total */
-        uint64_t total = strtoull(text_of(rdf, triple->o), NULL, 10);
+        uint64_t total = strtoull(text_of(rdf, triple->o), nullptr, 10);
         if (total > pages->total)
             pages->total = total;
     }

@@ -20,13 +20,13 @@ static enum fc_err remember_word(struct fc_part_words *words, const struct fc_pa
     *is_new = !fc_hash_map_get(&words->known, key);
     if (!*is_new)
         return FC_OK;
-    return fc_hash_map_add(&words->known, key, NULL, 0);
+    return fc_hash_map_add(&words->known, key, nullptr, 0);
 }
 
 static bool is_text(const struct fc_rdf *rdf, fc_rdf_id property)
 {
     static const char *const properties[] = {FC_DCT "title", FC_DCT "description",
-                                             FC_DCAT "keyword", NULL};
+                                             FC_DCAT "keyword", nullptr};
     return fc_span_is_one_of(fc_rdf_term(rdf, property).text, properties);
 }
 
@@ -69,8 +69,8 @@ static enum fc_err add_description(struct fc_rdf *to, const char *node, struct f
     char *tag = (char *)fc_span_dup(language);
     enum fc_err err = tag ? fc_buf_check(text) : FC_E_NOMEM;
     if (err == FC_OK && text->len > 0)
-        err = fc_dcat_say_text(to, node, FC_DCT "description", fc_buf_span(text), NULL,
-                               language.len > 0 ? tag : NULL);
+        err = fc_dcat_say_text(to, node, FC_DCT "description", fc_buf_span(text), nullptr,
+                               language.len > 0 ? tag : nullptr);
     free(tag);
     return err;
 }
@@ -78,7 +78,7 @@ static enum fc_err add_description(struct fc_rdf *to, const char *node, struct f
 enum fc_err fc_part_words_collect(struct fc_part_words *words, const struct fc_rdf *rdf,
                                   struct fc_rdf *to, const char *node)
 {
-    struct fc_buf text = {0}; /* in one language */
+    struct fc_buf text = {}; /* in one language */
     enum fc_err err = list_words(words, rdf);
     if (err == FC_OK && words->count > 1)
         qsort(words->list, words->count, sizeof *words->list, compare_words);

@@ -118,7 +118,7 @@ static enum fc_err add_items(struct partitioner *state, const struct fc_rdf_trip
     for (size_t i = 0; i < run && err == FC_OK; i++) {
         if (!fc_list_room_of(state->items, state->count))
             return FC_E_NOMEM;
-        cut->to = NULL; /* only measure the item */
+        cut->to = nullptr; /* only measure the item */
         err = fc_dcat_cut_statement(cut, &triples[i]);
         if (err == FC_E_BOUND) { /* reported when it is written */
             cut->bytes = FC_CONTENT_BYTES_MAX;
@@ -154,7 +154,7 @@ static enum fc_err rehash_collisions(struct partitioner *state)
             continue;
 
         for (size_t k = i; k < end && err == FC_OK; k++) {
-            char *text = NULL;
+            char *text = nullptr;
             size_t len = 0;
             /* This creates an empty graph that borrows the catalogue's terms; it is unrelated to an
              * entry's parts. */
@@ -218,7 +218,7 @@ static enum fc_err copy_fixed_statements(struct partitioner *state)
 static enum fc_err begin_main(struct partitioner *state, const struct item *items, size_t count)
 {
     struct fc_dcat_cut *cut = state->cut;
-    char *text = NULL;
+    char *text = nullptr;
     size_t len = 0;
     enum fc_err err = fc_rdf_create_part(cut->from, &state->main_graph);
     cut->to = state->main_graph;
@@ -235,7 +235,7 @@ static enum fc_err begin_main(struct partitioner *state, const struct item *item
     if (err != FC_OK)
         return err;
     /* Mark the main document's words as known, so that the parts' word lists omit them. */
-    return fc_part_words_collect(&state->words, state->main_graph, NULL, NULL);
+    return fc_part_words_collect(&state->words, state->main_graph, nullptr, nullptr);
 }
 
 /* A part's word list is the dct:description that the main document states about the part's key. */
@@ -251,7 +251,7 @@ static bool is_not_word_list(void *ctx, const struct fc_rdf_triple *triple)
 static enum fc_err emit_main(struct partitioner *state)
 {
     const struct fc_dcat_split *split = state->split;
-    char *text = NULL;
+    char *text = nullptr;
     size_t len = 0;
     enum fc_err err =
         fc_dcat_cut_write(state->cut, state->main_graph, entry_iri(state), &text, &len);
@@ -281,7 +281,7 @@ static enum fc_err describe_part(struct partitioner *state, struct fc_rdf *part,
         err = fc_dcat_say_iri(part, key, FC_DCT "isPartOf", entry_iri(state));
     if (err != FC_OK)
         return err;
-    return fc_dcat_say_text(part, key, FC_DCT "title", fc_span_str(title), NULL, "en");
+    return fc_dcat_say_text(part, key, FC_DCT "title", fc_span_str(title), nullptr, "en");
 }
 
 /* The entry must not appear openly licensed if a file in one of its parts is not. So the part's
@@ -298,10 +298,11 @@ static enum fc_err add_closed_license(struct partitioner *state, const struct fc
             continue;
         const struct fc_rdf_term license = fc_rdf_term(part, triples[i].o);
         const struct fc_code *code =
-            license.kind == FC_RDF_BLANK ? NULL : fc_code_find(FC_CODES_LICENSE, license.text);
+            license.kind == FC_RDF_BLANK ? nullptr : fc_code_find(FC_CODES_LICENSE, license.text);
         if (!code || !code->open)
             return fc_dcat_say_text(state->main_graph, key, FC_DCT "license",
-                                    fc_span_str(code ? code->code : "see the files"), NULL, NULL);
+                                    fc_span_str(code ? code->code : "see the files"), nullptr,
+                                    nullptr);
     }
     return FC_OK;
 }
@@ -315,7 +316,7 @@ static enum fc_err list_part_in_main(struct partitioner *state, const struct fc_
     enum fc_err err = fc_dcat_say_iri(state->main_graph, entry_iri(state), FC_DCT "hasPart", key);
     if (err == FC_OK)
         err = fc_dcat_say_text(state->main_graph, key, FC_DCT "identifier", fc_span_str(digits),
-                               NULL, NULL);
+                               nullptr, nullptr);
     if (err == FC_OK)
         err = add_closed_license(state, part, key);
     if (err != FC_OK)
@@ -329,8 +330,8 @@ static enum fc_err write_part(struct partitioner *state, const struct item *item
 {
     struct fc_dcat_cut *cut = state->cut;
     const struct fc_dcat_split *split = state->split;
-    struct fc_rdf *part = NULL;
-    char *text = NULL;
+    struct fc_rdf *part = nullptr;
+    char *text = nullptr;
     size_t len = 0;
     enum fc_err err = fc_rdf_create_part(cut->from, &part);
     cut->to = part;
@@ -433,7 +434,7 @@ static enum fc_err check_whole_size(struct partitioner *state)
         return FC_OK;
 
     enum fc_err err = FC_OK;
-    cut->to = NULL;
+    cut->to = nullptr;
     for (size_t i = 0; i < state->count && err == FC_OK; i++) {
         const struct item *item = &state->items[i];
         if (group_bytes + item->bytes > scaled(state->split, PART_BYTES)) {
@@ -470,9 +471,9 @@ static enum fc_err emit_all(struct partitioner *state)
     /* If it is too large, try again with every item in a part. */
     if (err == FC_E_BOUND && main_count > 0) {
         fc_rdf_destroy(state->main_graph);
-        state->main_graph = NULL;
+        state->main_graph = nullptr;
         main_count = 0;
-        err = begin_main(state, NULL, 0);
+        err = begin_main(state, nullptr, 0);
     }
 
     if (err == FC_OK)
@@ -504,6 +505,6 @@ enum fc_err fc_dcat_parts_give(struct fc_dcat_cut *cut, fc_rdf_id entry,
     fc_rdf_destroy(state.main_graph);
     fc_part_words_finish(&state.words);
     free(state.items);
-    cut->to = NULL;
+    cut->to = nullptr;
     return err;
 }

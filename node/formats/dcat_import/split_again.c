@@ -14,8 +14,8 @@ struct splitting {
 
 static enum fc_err read_document(struct fc_rdf *rdf, struct fc_span document)
 {
-    const struct fc_rdf_from from = {0};
-    struct fc_rdf_diagnostics diagnostics = {0};
+    const struct fc_rdf_from from = {};
+    struct fc_rdf_diagnostics diagnostics = {};
     struct fc_error error;
     enum fc_err err =
         fc_rdf_read_strictly(rdf, FC_RDF_JSON_LD, document, &from, &diagnostics, &error);
@@ -50,7 +50,7 @@ struct statement_counts {
 
 static struct statement_counts count_statements(const struct fc_rdf *rdf)
 {
-    struct statement_counts counts = {0};
+    struct statement_counts counts = {};
     const struct fc_rdf_triple *all = fc_rdf_all(rdf, &counts.all);
     for (size_t i = 0; i < counts.all; i++)
         if (fc_rdf_kind(rdf, all[i].s) != FC_RDF_BLANK &&
@@ -72,7 +72,7 @@ enum fc_err fc_dcat_split_again(struct fc_span key, const struct fc_span *docume
                                 const struct fc_dcat_split *split)
 {
     struct splitting splitting = {.key = key, .split = split};
-    struct fc_rdf *original = NULL;
+    struct fc_rdf *original = nullptr;
     enum fc_err err = fc_rdf_create(&original);
     if (err == FC_OK)
         err = fc_rdf_create(&splitting.result);

@@ -125,7 +125,8 @@ static enum fc_err copy_backlinks(struct fc_dcat_cut *cut, struct fc_dcat_backli
          i++) {
         fc_rdf_id node = run_is_shorter ? run.first[i].o : cut->queue[i].node;
         const struct fc_rdf_triple *link =
-            is_seen(cut, node) ? fc_dcat_backlink_to(cut->backlinks, cut->from, run, node) : NULL;
+            is_seen(cut, node) ? fc_dcat_backlink_to(cut->backlinks, cut->from, run, node)
+                               : nullptr;
         if (link)
             err = copy_statement(cut, link, steps, true);
     }
@@ -188,14 +189,14 @@ void fc_dcat_cut_next(struct fc_dcat_cut *cut)
 enum fc_err fc_dcat_cut_write(struct fc_dcat_cut *cut, struct fc_rdf *rdf, const char *iri,
                               char **text, size_t *len)
 {
-    *text = NULL;
+    *text = nullptr;
     *len = 0;
     fc_rdf_sort(rdf);
 
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     struct fc_json *json = fc_json_create();
     enum fc_err err = json ? FC_OK : FC_E_NOMEM;
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_rdf_json_context(json);
     fc_json_array(json, "@graph");
     /* Blank nodes are labelled "b" and a number. */

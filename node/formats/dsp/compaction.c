@@ -88,7 +88,7 @@ static bool is_datatype(const char *type)
     /* fc_rdf_term_strict repairs a term, and returns whether it had to. Only that answer is wanted,
      * so the datatype is put on a dummy literal. */
     struct fc_rdf_term literal = {.kind = FC_RDF_LITERAL, .datatype = fc_span_str(type)};
-    struct fc_buf buffer = {0};
+    struct fc_buf buffer = {};
     const bool repaired = fc_rdf_term_strict(&literal, &buffer);
     fc_buf_finish(&buffer);
     return !repaired && fc_iri_ok(type) && fc_dsp_vocabulary_is_iri(type) && !strchr(type, '[');
@@ -106,7 +106,7 @@ static const char *find_problem(struct fc_dsp_scratch *scratch, const struct fc_
 static const char *find_problem_in_list(struct fc_dsp_scratch *scratch,
                                         const struct fc_dsp_value *values)
 {
-    const char *problem = NULL;
+    const char *problem = nullptr;
     for (; values && !problem; values = values->next)
         problem = find_problem(scratch, values);
     return problem;
@@ -178,7 +178,7 @@ static void write_node(struct fc_json *json, const struct fc_dsp_value *node)
                 fc_json_array(json, "@type");
                 has_types = true;
             }
-            fc_rdf_json_iri(json, NULL, type->id);
+            fc_rdf_json_iri(json, nullptr, type->id);
         }
     }
     if (has_types)
@@ -224,7 +224,7 @@ static void write_one(struct fc_json *json, const char *key, const struct fc_dsp
 void fc_dsp_form_write(struct fc_json *json, const char *key, const struct fc_dsp_value *values,
                        bool as_array)
 {
-    struct fc_buf buffer = {0};
+    struct fc_buf buffer = {};
     /* Percent-encode the characters that a strict parser would refuse in an IRI. */
     key = (const char *)fc_iri_strict(fc_span_str(key), &buffer).data;
     if (fc_dsp_only(values) && !as_array) {
@@ -232,7 +232,7 @@ void fc_dsp_form_write(struct fc_json *json, const char *key, const struct fc_ds
     } else {
         fc_json_array(json, key);
         for (; values; values = values->next)
-            write_one(json, NULL, values);
+            write_one(json, nullptr, values);
         fc_json_end(json);
     }
     fc_buf_finish(&buffer);

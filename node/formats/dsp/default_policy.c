@@ -18,14 +18,14 @@ static enum fc_err read_default(struct fc_span compact, struct fc_buf *out, stru
      * offer's. A new one is derived from `seed`. */
     const struct fc_dsp_own own = {.shared = true, .seed = compact};
     struct fc_statements statements;
-    struct fc_dsp_scratch scratch = {0};
+    struct fc_dsp_scratch scratch = {};
     struct fc_dsp_policies policies = {.count = 0};
     struct fc_dsp_property property = {.local = "hasPolicy"};
     const struct fc_dsp_value entry = {.kind = FC_DSP_NODE, .properties = &property};
 
-    enum fc_err err = fc_statements_read(compact, &options, &scratch.arena, &statements, NULL);
+    enum fc_err err = fc_statements_read(compact, &options, &scratch.arena, &statements, nullptr);
     if (err == FC_OK) {
-        property.values = fc_dsp_policy_frame(&scratch, &statements, NULL);
+        property.values = fc_dsp_policy_frame(&scratch, &statements, nullptr);
         if (scratch.failed)
             err = FC_E_NOMEM;
         else
@@ -54,9 +54,9 @@ static enum fc_err read_default(struct fc_span compact, struct fc_buf *out, stru
 
 enum fc_err fc_dsp_policy_default(struct fc_span file, struct fc_buf *out, struct fc_error *error)
 {
-    struct fc_json_value *value = NULL;
-    struct fc_error parse_error = {0};
-    struct fc_buf compact = {0};
+    struct fc_json_value *value = nullptr;
+    struct fc_error parse_error = {};
+    struct fc_buf compact = {};
     enum fc_err err = fc_json_parse(file, &value, &parse_error);
     if (err != FC_OK)
         return fc_error_set(error, err, "line %u, column %u: %s", parse_error.line,
@@ -72,8 +72,8 @@ enum fc_err fc_dsp_policy_default(struct fc_span file, struct fc_buf *out, struc
 
 enum fc_err fc_dsp_policy_load(const char *path, struct fc_buf *out, struct fc_error *error)
 {
-    struct fc_buf file = {0};
-    struct fc_error cause = {0};
+    struct fc_buf file = {};
+    struct fc_error cause = {};
     enum fc_err err = fc_file_read(path, FILE_BYTES_MAX, &file);
     if (err == FC_OK)
         err = fc_dsp_policy_default(fc_buf_span(&file), out, &cause);
@@ -91,13 +91,13 @@ enum fc_err fc_dsp_policy_default_write(struct fc_json *json, struct fc_span pol
                                         struct fc_span key)
 {
     static const char prefix[] = "[{\"@id\":\"";
-    struct fc_buf offers = {0};
+    struct fc_buf offers = {};
     /* The copy consists of the prefix, the new identifier, and everything from the old identifier's
      * closing quotation mark. */
     struct fc_span rest = fc_span(policy.data + sizeof prefix - 1, policy.len - sizeof prefix + 1);
     const uint8_t *id_end = memchr(rest.data, '"', rest.len);
     fc_buf_append(&offers, prefix, sizeof prefix - 1);
-    enum fc_err err = fc_dsp_offer_id(key, policy, NULL, &offers);
+    enum fc_err err = fc_dsp_offer_id(key, policy, nullptr, &offers);
     fc_buf_append(&offers, id_end, rest.len - (size_t)(id_end - rest.data));
     if (err == FC_OK)
         err = fc_buf_check(&offers);

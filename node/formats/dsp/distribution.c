@@ -21,7 +21,7 @@ enum { DISTRIBUTIONS_MAX = 256, FORMAT_BYTES_MAX = 256, DESCRIBED_BYTES_MAX = 10
 
 static const char *valid_url_or_null(const char *text)
 {
-    return text && strlen(text) <= FC_DSP_IRI_BYTES_MAX && fc_iri_ok(text) ? text : NULL;
+    return text && strlen(text) <= FC_DSP_IRI_BYTES_MAX && fc_iri_ok(text) ? text : nullptr;
 }
 
 /* Starts an object in a separate JSON writer, so that it can nest as deeply as the dataset itself.
@@ -30,14 +30,14 @@ static struct fc_json *begin_object(struct fc_dsp_writing *writer)
 {
     struct fc_json *outer = writer->json;
     writer->json = fc_json_create();
-    fc_json_object(writer->json, NULL);
+    fc_json_object(writer->json, nullptr);
     return outer;
 }
 
 /* Ends the object, and inserts its finished JSON into `outer` under `key`. */
 static void end_object(struct fc_dsp_writing *writer, struct fc_json *outer, const char *key)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     fc_json_end(writer->json);
     enum fc_err err = fc_json_write(writer->json, &text);
     fc_json_destroy(writer->json);
@@ -90,7 +90,7 @@ static void write_format(struct fc_dsp_writing *writer, const struct fc_dsp_valu
     for (uint32_t i = 0; about && i < about->formats.count; i++) {
         const struct fc_desc_value *format = &about->formats.items[i];
         const char *name =
-            format->code ? format->code->code : fc_desc_value_name(format, NULL, NULL);
+            format->code ? format->code->code : fc_desc_value_name(format, nullptr, nullptr);
         if (write_format_name(writer, name))
             return;
     }
@@ -130,8 +130,8 @@ static void write_service(struct fc_dsp_writing *writer, const struct fc_dsp_val
                           const char *id, const char *endpoint)
 {
     static const char *const endpoint_and_description[] = {FC_DCAT "endpointURL",
-                                                           FC_DCAT "endpointDescription", NULL};
-    static const char *const endpoint_only[] = {FC_DCAT "endpointURL", NULL};
+                                                           FC_DCAT "endpointDescription", nullptr};
+    static const char *const endpoint_only[] = {FC_DCAT "endpointURL", nullptr};
     const struct fc_dsp_value *description =
         fc_dsp_only(fc_dsp_values(service, "endpointDescription"));
     bool is_plain_text =
@@ -158,10 +158,10 @@ static const char *look_up_endpoint(struct fc_dsp_writing *writer,
                                     const struct fc_dsp_value *service)
 {
     const struct fc_dsp_entries *entries = writer->offer->entries;
-    struct fc_buf found = {0};
-    const char *endpoint = NULL;
+    struct fc_buf found = {};
+    const char *endpoint = nullptr;
     if (!entries || !service || !service->id)
-        return NULL;
+        return nullptr;
     enum fc_err err = entries->endpoint(entries->ctx, service->id, &found);
     fc_buf_append(&found, "", 1);
     if (err == FC_OK)
@@ -191,7 +191,7 @@ static void write_policies(struct fc_dsp_writing *writer, const struct fc_dsp_va
 }
 
 static const char *const file_properties[] = {"accessURL", "downloadURL", "landingPage",
-                                              "contentUrl", NULL};
+                                              "contentUrl", nullptr};
 
 /* Writes dcat:accessURL for a file whose URL is only under another term. */
 static void write_access_url(struct fc_dsp_writing *writer, const struct fc_dsp_value *distribution,
@@ -243,7 +243,7 @@ static bool write_distribution(struct fc_dsp_writing *writer,
         write_service(writer, service, service->id ? service->id : endpoint, endpoint);
     else
         fc_rdf_json_iri(writer->json, "accessService",
-                        service_id(writer, service ? service->id : NULL));
+                        service_id(writer, service ? service->id : nullptr));
     if (file)
         write_access_url(writer, distribution, file);
     write_policies(writer, distribution);
@@ -253,11 +253,11 @@ static bool write_distribution(struct fc_dsp_writing *writer,
      * if it was one plain term, which the protocol's "format" expresses in full. Otherwise `format`
      * is NULL, and merely ends the list early. */
     const char *format =
-        is_plain_term(fc_dsp_values(distribution, "format")) ? FC_DCT "format" : NULL;
+        is_plain_term(fc_dsp_values(distribution, "format")) ? FC_DCT "format" : nullptr;
     const char *const written[] = {"accessService", "hasPolicy", "servicePolicy",
-                                   "policy",        format,      NULL};
+                                   "policy",        format,      nullptr};
     fc_dsp_write_rest(writer, distribution, written);
-    end_object(writer, outer, NULL);
+    end_object(writer, outer, nullptr);
     return endpoint || file;
 }
 
@@ -269,7 +269,7 @@ static bool is_file_url(const struct fc_dsp_value *node, const char *address, un
          property = property->next) {
         for (const struct fc_dsp_value *value = property->values; value; value = value->next) {
             const char *text =
-                fc_dsp_is_any(property->local, file_properties) ? fc_dsp_name(value) : NULL;
+                fc_dsp_is_any(property->local, file_properties) ? fc_dsp_name(value) : nullptr;
             if ((text && strcmp(text, address) == 0) ||
                 (depth > 0 && is_file_url(value, address, depth - 1))) {
                 return true;
@@ -282,15 +282,15 @@ static bool is_file_url(const struct fc_dsp_value *node, const char *address, un
 /* Writes a distribution for a document that has only a URL. */
 static void write_url_distribution(struct fc_dsp_writing *writer, const char *address)
 {
-    fc_json_object(writer->json, NULL);
+    fc_json_object(writer->json, nullptr);
     fc_json_text(writer->json, "@type", "Distribution");
-    write_format(writer, writer->node, NULL, address);
+    write_format(writer, writer->node, nullptr, address);
     if (is_file_url(writer->node, address, 2)) {
-        fc_rdf_json_iri(writer->json, "accessService", service_id(writer, NULL));
+        fc_rdf_json_iri(writer->json, "accessService", service_id(writer, nullptr));
         /* An empty node has no URL of its own, so the access URL is always written. */
         write_access_url(writer, &(struct fc_dsp_value){.kind = FC_DSP_NODE}, address);
     } else {
-        write_service(writer, NULL, NULL, address);
+        write_service(writer, nullptr, nullptr, address);
     }
     fc_json_end(writer->json);
 }
@@ -302,7 +302,7 @@ static const struct fc_desc_distribution *description_of(const struct fc_descrip
     for (uint32_t i = 0; i < about->distribution_count; i++)
         if (about->distributions[i].node == node)
             return &about->distributions[i];
-    return NULL;
+    return nullptr;
 }
 
 /* Counts one more distribution, and returns whether it is within the limit. The first one beyond it

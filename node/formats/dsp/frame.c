@@ -52,7 +52,7 @@ static const char *unknown_context(const struct framer *framer)
 {
     if (framer->statements->unknown_context_count > 0)
         return framer->statements->unknown_contexts[0];
-    return NULL;
+    return nullptr;
 }
 
 /* Returns the message for a term that no known context defines. */
@@ -69,7 +69,7 @@ static const char *undefined_term(struct framer *framer, const char *word)
 /* Expands a conventional prefix that the document does not declare. */
 static const char *expand_prefix(struct framer *framer, const char *text)
 {
-    const char *colon = text ? strchr(text, ':') : NULL;
+    const char *colon = text ? strchr(text, ':') : nullptr;
     if (!colon || colon[1] == '/')
         return text;
     const char *ns = fc_dsp_vocabulary_prefix(text, (size_t)(colon - text));
@@ -87,7 +87,7 @@ static const char *expand_remote_prefix(struct framer *framer, const char *text)
     static const struct {
         const char *prefix, *context, *ns; /* if `ns` is NULL, it is the context's URL */
     } known[] = {
-        {"gx:", "://w3id.org/gaia-x/", NULL},
+        {"gx:", "://w3id.org/gaia-x/", nullptr},
         {"cx-policy:", "://w3id.org/catenax/2025/9/policy/context",
          "https://w3id.org/catenax/2025/9/policy/"},
         {"cx-policy:", "://w3id.org/tractusx/policy/v1", "https://w3id.org/catenax/policy/"},
@@ -102,7 +102,7 @@ static const char *expand_remote_prefix(struct framer *framer, const char *text)
                                            text + len);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Expands a string that stands for a node, such as "odrl:use". It tries the document's own
@@ -121,7 +121,7 @@ static const char *expand_string(struct framer *framer, const char *text)
 static const char *odrl_iri(struct framer *framer, const char *word)
 {
     if (!fc_dsp_vocabulary_is_odrl(word))
-        return NULL;
+        return nullptr;
     return fc_dsp_scratch_join(framer->scratch, FC_ODRL, word);
 }
 
@@ -138,7 +138,7 @@ static const char *iri_of(struct framer *framer, const struct fc_stmt_name *name
     const char *iri = odrl_iri(framer, name->local);
     if (iri)
         return iri;
-    return unknown_context(framer) ? NULL : name->iri;
+    return unknown_context(framer) ? nullptr : name->iri;
 }
 
 /* Replaces the identifier of an action, operand or operator with its full IRI. ODRL's published
@@ -165,7 +165,7 @@ static bool is_part(const char *local)
     static const char *const names[] = {
         "distribution", "accessService", "permission",  "prohibition", "obligation",
         "duty",         "remedy",        "consequence", "constraint",  "refinement",
-        "and",          "andSequence",   "or",          "xone",        NULL};
+        "and",          "andSequence",   "or",          "xone",        nullptr};
     return fc_dsp_is_policy(local) || fc_dsp_is_any(local, names);
 }
 
@@ -174,7 +174,7 @@ static bool is_protocol_term(const char *local)
 {
     static const char *const names[] = {
         "distribution", "accessService", "endpointURL", "endpointUrl",    "accessURL",
-        "downloadURL",  "format",        "mediaType",   "encodingFormat", NULL};
+        "downloadURL",  "format",        "mediaType",   "encodingFormat", nullptr};
     return fc_dsp_is_policy(local) || fc_dsp_is_any(local, names);
 }
 
@@ -183,7 +183,8 @@ static bool is_protocol_term(const char *local)
  * annotations are dropped there. */
 static bool is_ignorable(const struct framer *framer, const char *local)
 {
-    static const char *const notes[] = {"comment", "description", "label", "name", "title", NULL};
+    static const char *const notes[] = {"comment", "description", "label",
+                                        "name",    "title",       nullptr};
     return !unknown_context(framer) && (!framer->in_policy || fc_dsp_is_any(local, notes));
 }
 
@@ -198,7 +199,7 @@ static struct role role_of(const struct framer *framer, const struct fc_dsp_prop
                            bool defined)
 {
     static const char *const terms[] = {"action",   "conflict", "function", "leftOperand",
-                                        "operator", "profile",  NULL};
+                                        "operator", "profile",  nullptr};
     const char *local = property->local;
     struct role role = {.is_part = is_part(local)};
     if (property->name && strncmp(property->name, FC_ODRL, sizeof FC_ODRL - 1) == 0) {
@@ -223,7 +224,7 @@ static bool is_full(const struct framer *framer)
 static struct fc_dsp_value *new_value(struct framer *framer, enum fc_dsp_kind kind)
 {
     if (is_full(framer))
-        return NULL;
+        return nullptr;
     struct fc_dsp_value *framed = fc_dsp_scratch_take(framer->scratch, sizeof *framed);
     if (framed) {
         framed->kind = kind;
@@ -242,14 +243,14 @@ static struct fc_dsp_value *embed_related(struct framer *framer, const struct fc
     bool repeated =
         framer->framing != FC_DSP_FRAME_ALWAYS && (framer->marks[node->number] & EMBEDDED);
     if (repeated || framer->framing == FC_DSP_FRAME_PART || framer->depth > RELATED_DEPTH_MAX)
-        return NULL;
+        return nullptr;
     bool was_in_related = framer->in_related, was_in_policy = framer->in_policy;
     framer->in_related = true;
     framer->in_policy = false;
     struct fc_dsp_value *framed = embed(framer, node);
     framer->in_related = was_in_related;
     framer->in_policy = was_in_policy;
-    return framed && !framed->unknown ? framed : NULL;
+    return framed && !framed->unknown ? framed : nullptr;
 }
 
 /* Whether an action, asset or party is narrowed by a refinement, as in "print, at most 300 dpi". It
@@ -264,7 +265,7 @@ static bool is_refined(const struct fc_stmt_node *node)
 static struct fc_dsp_value *frame_node(struct framer *framer, const struct fc_stmt_node *node,
                                        const char *id, struct role role)
 {
-    struct fc_dsp_value *framed = NULL;
+    struct fc_dsp_value *framed = nullptr;
     bool is_ancestor = node && (framer->marks[node->number] & OPEN);
     /* An ancestor is never embedded, which would be a cycle, and nor is a named node without
      * statements. */
@@ -281,7 +282,7 @@ static struct fc_dsp_value *frame_node(struct framer *framer, const struct fc_st
 
     framed = new_value(framer, FC_DSP_NODE);
     if (!framed)
-        return NULL;
+        return nullptr;
     framed->id = expand_prefix(framer, id);
     /* A blank node gets here only as its own descendant, and there is no way to refer to it. */
     if (!id && framer->in_policy)
@@ -384,7 +385,7 @@ static struct fc_dsp_property *add_property(struct framer *framer, struct fc_dsp
     /* Policies, rules and distributions are exempt from the limit. */
     if (count >= FC_DSP_PROPERTIES_MAX && !is_part(local)) {
         node->unknown = "it has more than 512 properties";
-        return NULL;
+        return nullptr;
     }
     *at = fc_dsp_scratch_take(framer->scratch, sizeof **at);
     if (*at)
@@ -423,7 +424,7 @@ static void restore_order(struct fc_dsp_value **list)
     struct fc_dsp_value *rest = *list;
     if (fc_dsp_count(rest) > SORTED_MAX)
         return;
-    *list = NULL;
+    *list = nullptr;
     while (rest) {
         struct fc_dsp_value *value = rest, **at = list;
         const size_t position = fc_dsp_upstream_position(value->source);
@@ -495,7 +496,7 @@ static struct fc_dsp_value *embed(struct framer *framer, const struct fc_stmt_no
 {
     struct fc_dsp_value *framed = new_value(framer, FC_DSP_NODE);
     if (!framed)
-        return NULL;
+        return nullptr;
     framed->id = node->id;
     framed->source = node;
     if (framer->depth == FC_DSP_NESTING_MAX) {
@@ -529,14 +530,14 @@ struct fc_dsp_value *fc_dsp_frame(struct fc_dsp_scratch *scratch,
                                   const struct fc_stmt_node *node, enum fc_dsp_framing framing)
 {
     if (!node)
-        return NULL;
+        return nullptr;
     struct framer framer = {.scratch = scratch,
                             .statements = statements,
                             .marks = fc_dsp_scratch_take(scratch, statements->node_count),
                             .framing = framing,
                             .in_policy = framing == FC_DSP_FRAME_POLICY};
     if (!framer.marks)
-        return NULL;
+        return nullptr;
     struct fc_dsp_value *tree = embed(&framer, node);
-    return scratch->failed ? NULL : tree;
+    return scratch->failed ? nullptr : tree;
 }

@@ -7,14 +7,14 @@
 const struct fc_json_value *fc_dsp_member(const struct fc_json_value *object, const char *name)
 {
     const struct fc_json_value *value = fc_json_get(object, name);
-    void *cursor = NULL;
+    void *cursor = nullptr;
     if (value || fc_json_kind(object) != FC_JSON_OBJECT)
         return value;
     for (const char *key = fc_json_next(object, &cursor, &value); key;
          key = fc_json_next(object, &cursor, &value))
         if (key[0] != '@' && strcmp(fc_iri_local(key), name) == 0)
             return value;
-    return NULL;
+    return nullptr;
 }
 
 size_t fc_dsp_item_count(const struct fc_json_value *value)

@@ -15,7 +15,7 @@ static size_t edc_prefix_length(const char *id)
 {
     size_t at = 0, last_start = 0;
     for (int part = 0; part < 3; part++) {
-        struct fc_buf text = {0};
+        struct fc_buf text = {};
         size_t len = strcspn(id + at, ":");
         bool is_valid = len > 0 && len % 4 == 0 && id[at + len] == (part < 2 ? ':' : 0) &&
                         fc_base64_decode(fc_span(id + at, len), &text) == FC_OK;
@@ -54,7 +54,7 @@ enum fc_err fc_dsp_offer_id(struct fc_span key, struct fc_span says, const char 
 {
     static const char prefix[] = "urn:fedcat:offer:";
     char digits[2 * sizeof(struct fc_hash) + 1];
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     fc_buf_append(&text, key.data, key.len);
     fc_buf_append(&text, "\n", 1);
     fc_buf_append(&text, says.data, says.len);

@@ -30,10 +30,10 @@ void fc_dsp_leave_out(struct fc_dsp_writing *writer, const char *name, const cha
         writer->left_out = fc_json_create();
         if (!writer->left_out)
             writer->scratch.failed = true;
-        fc_json_array(writer->left_out, NULL);
+        fc_json_array(writer->left_out, nullptr);
     }
     if (text && writer->left_out_count++ < LEFT_OUT_MAX)
-        fc_json_text(writer->left_out, NULL, text);
+        fc_json_text(writer->left_out, nullptr, text);
 }
 
 void fc_dsp_end_left_out(struct fc_dsp_writing *writer)
@@ -41,7 +41,7 @@ void fc_dsp_end_left_out(struct fc_dsp_writing *writer)
     char more[40];
     if (writer->left_out_count > LEFT_OUT_MAX) {
         (void)snprintf(more, sizeof more, "and %zu more", writer->left_out_count - LEFT_OUT_MAX);
-        fc_json_text(writer->left_out, NULL, more);
+        fc_json_text(writer->left_out, nullptr, more);
     }
     fc_json_end(writer->left_out);
 }
@@ -51,7 +51,7 @@ bool fc_dsp_write_property(struct fc_dsp_writing *writer, const char *key,
 {
     /* Wrap the property in a node of its own, to measure and check it without its siblings. */
     struct fc_dsp_property alone = *property;
-    alone.next = NULL;
+    alone.next = nullptr;
     const struct fc_dsp_value wrapper = {.kind = FC_DSP_NODE, .properties = &alone};
     size_t bytes = fc_dsp_weight(&wrapper);
     const char *problem;
@@ -81,7 +81,7 @@ void fc_dsp_write_rest(struct fc_dsp_writing *writer, const struct fc_dsp_value 
     for (const struct fc_dsp_property *property = node->properties; property;
          property = property->next)
         if (property->name && property->values && !is_listed(property, written))
-            (void)fc_dsp_write_property(writer, NULL, property);
+            (void)fc_dsp_write_property(writer, nullptr, property);
 }
 
 void fc_dsp_write_types(struct fc_dsp_writing *writer, const struct fc_dsp_value *node,
@@ -95,7 +95,7 @@ void fc_dsp_write_types(struct fc_dsp_writing *writer, const struct fc_dsp_value
                 fc_json_array(writer->json, FC_RDF_TYPE);
                 is_array_open = true;
             }
-            fc_json_object(writer->json, NULL);
+            fc_json_object(writer->json, nullptr);
             fc_rdf_json_iri(writer->json, "@id", type->id);
             fc_json_end(writer->json);
         }

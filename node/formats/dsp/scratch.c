@@ -13,11 +13,11 @@ void fc_dsp_scratch_finish(struct fc_dsp_scratch *scratch)
 void *fc_dsp_scratch_take(struct fc_dsp_scratch *scratch, size_t size)
 {
     if (scratch->failed)
-        return NULL;
+        return nullptr;
     void *memory = fc_arena_alloc(&scratch->arena, size);
     if (!memory) {
         scratch->failed = true;
-        return NULL;
+        return nullptr;
     }
     return memset(memory, 0, size);
 }
@@ -35,7 +35,7 @@ const char *fc_dsp_scratch_span(struct fc_dsp_scratch *scratch, struct fc_span s
 {
     const char *text = (const char *)span.data;
     if (span.len > 0 && memchr(text, 0, span.len))
-        return NULL;
+        return nullptr;
     char *result = fc_dsp_scratch_take(scratch, span.len + 1);
     if (result && span.len > 0)
         memcpy(result, text, span.len);

@@ -26,6 +26,6 @@ const char *fc_dsp_scratch_span(struct fc_dsp_scratch *scratch, struct fc_span s
  * character boundary. FC_DSP_SAY does the same for its arguments. */
 const char *fc_dsp_scratch_message(struct fc_dsp_scratch *scratch, const char *const *parts);
 #define FC_DSP_SAY(scratch, ...)                                                                   \
-    fc_dsp_scratch_message(scratch, (const char *const[]){__VA_ARGS__, NULL})
+    fc_dsp_scratch_message(scratch, (const char *const[]){__VA_ARGS__, nullptr})
 
 #endif

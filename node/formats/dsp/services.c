@@ -30,7 +30,7 @@ static enum fc_err add_service(struct fc_dsp_services *services,
     services->seen[services->count++] = hash;
 
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_rdf_json_iri(json, "@id", service->id);
     fc_json_text(json, "@type", "DataService");
     fc_json_text(json, "endpointURL", service->endpoint);

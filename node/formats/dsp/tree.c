@@ -12,22 +12,22 @@ bool fc_dsp_is_any(const char *word, const char *const *list)
 
 bool fc_dsp_is_policy(const char *local)
 {
-    static const char *const names[] = {"hasPolicy", "servicePolicy", "policy", NULL};
+    static const char *const names[] = {"hasPolicy", "servicePolicy", "policy", nullptr};
     return fc_dsp_is_any(local, names);
 }
 
 const struct fc_dsp_value *fc_dsp_values(const struct fc_dsp_value *node, const char *local)
 {
-    for (const struct fc_dsp_property *property = node ? node->properties : NULL; property;
+    for (const struct fc_dsp_property *property = node ? node->properties : nullptr; property;
          property = property->next)
         if (property->values && strcmp(property->local, local) == 0)
             return property->values;
-    return NULL;
+    return nullptr;
 }
 
 const struct fc_dsp_value *fc_dsp_only(const struct fc_dsp_value *values)
 {
-    return values && !values->next ? values : NULL;
+    return values && !values->next ? values : nullptr;
 }
 
 size_t fc_dsp_count(const struct fc_dsp_value *values)
@@ -41,7 +41,7 @@ size_t fc_dsp_count(const struct fc_dsp_value *values)
 const char *fc_dsp_name(const struct fc_dsp_value *value)
 {
     if (!value)
-        return NULL;
+        return nullptr;
     return value->kind == FC_DSP_NODE ? value->id : value->text;
 }
 
@@ -114,11 +114,11 @@ static struct fc_hash digest_value(const char *name, const struct fc_dsp_value *
     struct fc_hash sum = {{0}};
     struct fc_hasher hasher;
     fc_hasher_init(&hasher, "fedcat.value.1");
-    hash_text(&hasher, value->kind == FC_DSP_LIST ? "@list" : NULL);
+    hash_text(&hasher, value->kind == FC_DSP_LIST ? "@list" : nullptr);
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
         hash_text(&hasher, texts[i]);
     for (const struct fc_dsp_value *item = value->items; item; item = item->next) {
-        struct fc_hash hash = digest_value(NULL, item);
+        struct fc_hash hash = digest_value(nullptr, item);
         fc_hasher_add(&hasher, fc_span(hash.b, sizeof hash.b));
     }
     add_values(&sum, "@type", value->types);
@@ -140,5 +140,5 @@ static void add_values(struct fc_hash *sum, const char *name, const struct fc_ds
 
 struct fc_hash fc_dsp_digest(const struct fc_dsp_value *value)
 {
-    return digest_value(NULL, value);
+    return digest_value(nullptr, value);
 }

@@ -32,14 +32,14 @@ const char *fc_dsp_upstream_id(const struct fc_stmt_node *subject, struct fc_spa
     bool has_one_uid = uid && !uid->next && uid->kind == FC_STMT_STRING && uid->text[0];
     if (has_one_uid && subject->id && fc_span_eq(fc_span_str(subject->id), key))
         return uid->text;
-    return NULL;
+    return nullptr;
 }
 
 bool fc_dsp_upstream_is_ordered(const char *property)
 {
     static const char *const words[] = {"permission", "prohibition", "obligation", "duty",
                                         "remedy",     "consequence", "constraint", "and",
-                                        "or",         "xone",        NULL};
+                                        "or",         "xone",        nullptr};
     return strncmp(property, FC_ODRL, sizeof FC_ODRL - 1) == 0 &&
            fc_is_one_of(property + sizeof FC_ODRL - 1, words);
 }
@@ -47,5 +47,5 @@ bool fc_dsp_upstream_is_ordered(const char *property)
 size_t fc_dsp_upstream_position(const struct fc_stmt_node *node)
 {
     const struct fc_stmt_value *position = fc_stmt_values(node, FC_DSP_UPSTREAM_POSITION);
-    return position && position->text ? strtoul(position->text, NULL, 10) : SIZE_MAX;
+    return position && position->text ? strtoul(position->text, nullptr, 10) : SIZE_MAX;
 }

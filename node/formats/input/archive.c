@@ -119,7 +119,7 @@ static char *member_name(const char *archive, struct archive_entry *entry)
     if (!path)
         path = archive_entry_pathname_utf8(entry);
     if (asprintf(&name, "%s/%.200s", archive, path ? path : "?") < 0)
-        return NULL;
+        return nullptr;
     char *member_path = name + strlen(archive);
     bool valid = fc_utf8_valid(fc_span_str(member_path));
     for (; *member_path; member_path++)

@@ -36,12 +36,12 @@ static const struct fc_converter *detect_converter(struct fc_span text)
     for (const struct fc_converter *const *each = fc_converters; *each && text.len > 0; each++)
         if ((*each)->is(text))
             return *each;
-    return NULL;
+    return nullptr;
 }
 
 bool fc_catalogue_file_is_converted(struct fc_span bytes)
 {
-    struct fc_buf decode_buffer = {0};
+    struct fc_buf decode_buffer = {};
     struct fc_span text;
     bool is_converted =
         fc_archive_detect(bytes) ||
@@ -98,7 +98,7 @@ static enum fc_err add_single_file(struct fc_catalogue *catalogue,
                                    const struct fc_catalogue_file *file,
                                    const struct fc_file_format *format, struct fc_error *error)
 {
-    struct fc_buf decode_buffer = {0};
+    struct fc_buf decode_buffer = {};
     struct fc_catalogue_file decoded = *file;
     const struct fc_converter *converter = format->converter;
     enum fc_err err = fc_decode(file->bytes, &decode_buffer, &decoded.bytes);
@@ -194,13 +194,13 @@ static enum fc_err try_member(struct archive_import *import, const struct fc_cat
 {
     struct fc_catalogue trial = {.contexts = import->catalogue->contexts,
                                  .allows_lost_keys = import->catalogue->allows_lost_keys};
-    struct fc_error error = {0};
-    struct fc_buf decode_buffer = {0};
+    struct fc_error error = {};
+    struct fc_buf decode_buffer = {};
     struct fc_span text;
     enum fc_err err = fc_decode(file->bytes, &decode_buffer, &text);
 
     /* Tables in an archive are far more often its data than its catalogue. */
-    const struct fc_converter *converter = err == FC_OK ? detect_converter(text) : NULL;
+    const struct fc_converter *converter = err == FC_OK ? detect_converter(text) : nullptr;
     *usable = err == FC_OK && ((converter && converter != &fc_sheet_converter) ||
                                member_is_catalogue(file->name, text));
     if (*usable) {

@@ -52,7 +52,7 @@ static const struct {
 /* Returns the text after the first occurrence of `word`, or an empty span if there is none. */
 static struct fc_span text_after(struct fc_span text, const char *word)
 {
-    const uint8_t *at = text.len > 0 ? memmem(text.data, text.len, word, strlen(word)) : NULL;
+    const uint8_t *at = text.len > 0 ? memmem(text.data, text.len, word, strlen(word)) : nullptr;
     return at ? fc_span_from(text, (size_t)(at - text.data) + strlen(word)) : fc_span("", 0);
 }
 
@@ -154,7 +154,7 @@ const char *fc_cause_bot_check(struct fc_span text)
         if (fc_span_contains(head, marks[i]))
             return "the server refused access with a bot-protection page: ask its operator to let "
                    "this node through, or download the catalogue in a browser and import the file";
-    return NULL;
+    return nullptr;
 }
 
 /* Sets the explanation and returns true if the text is HTML, or XML that is not RDF. */
@@ -239,7 +239,7 @@ static bool explain_other_json(struct fc_span text, struct fc_error *error)
 
 bool fc_cause_not_rdf(struct fc_span text, struct fc_error *error)
 {
-    struct fc_error found = {0};
+    struct fc_error found = {};
     for (size_t i = 0; i < sizeof signatures / sizeof signatures[0]; i++)
         if (fc_span_begins(text, signatures[i].start))
             fc_rdf_say(&found, 0, 0, "%s", signatures[i].text);
@@ -331,7 +331,7 @@ static const char *misspelt_class(const struct fc_rdf *rdf)
             fc_ascii_eq(fc_span_from(name, name.len - strlen("dataset")), "dataset"))
             return (const char *)name.data;
     }
-    return NULL;
+    return nullptr;
 }
 
 char *fc_cause_no_entries(const struct fc_catalogue *catalogue, char *out, size_t size)

@@ -11,15 +11,16 @@
 /* Returns the file: URL of a path, or NULL if it has none, like standard input. */
 static const char *file_url(struct fc_shape_paths *out, const char *path)
 {
-    char *real = strcmp(path, "-") == 0 ? NULL : realpath(path, NULL);
-    struct fc_buf url = {0};
+    char *real = strcmp(path, "-") == 0 ? nullptr : realpath(path, nullptr);
+    struct fc_buf url = {};
     fc_buf_text(&url, "file://");
     for (const uint8_t *at = (const uint8_t *)real; at && *at; at++)
         if (*at <= ' ' || *at >= 0x7f || strchr("\"#%<>?[\\]^`{|}", *at))
             fc_buf_format(&url, "%%%02X", *at);
         else
             fc_buf_append(&url, at, 1);
-    const char *kept = real && !url.failed ? fc_arena_copy(&out->memory, fc_buf_span(&url)) : NULL;
+    const char *kept =
+        real && !url.failed ? fc_arena_copy(&out->memory, fc_buf_span(&url)) : nullptr;
     fc_buf_finish(&url);
     free(real);
     return kept;
@@ -29,7 +30,7 @@ static const char *file_url(struct fc_shape_paths *out, const char *path)
  * `optional` will be loaded only if another imports it. */
 static enum fc_err add_file(struct fc_shape_paths *out, struct fc_shape_file file)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     file.name = fc_arena_copy(&out->memory, fc_span_str(file.name));
     enum fc_err err = FC_E_NOMEM;
     if (file.name)
@@ -43,7 +44,7 @@ static enum fc_err add_file(struct fc_shape_paths *out, struct fc_shape_file fil
         else
             err = FC_E_NOMEM;
     }
-    out->loaded.failed_file = err == FC_OK ? NULL : file.name;
+    out->loaded.failed_file = err == FC_OK ? nullptr : file.name;
     fc_buf_finish(&bytes);
     return err;
 }
@@ -97,7 +98,7 @@ static enum fc_err add_candidate_url(struct fc_shape_paths *out, const char *url
                                      size_t *bytes_left)
 {
     const char *written = url + strlen("file://");
-    struct fc_buf path = {0};
+    struct fc_buf path = {};
     enum fc_err err = fc_percent_decode(fc_span_str(written), false, &path);
     fc_buf_append(&path, "", 1);
     if (err == FC_OK)
@@ -119,7 +120,7 @@ static enum fc_err add_neighbours(struct fc_shape_paths *out, const char *path, 
     if (!folder)
         return FC_E_NOMEM;
 
-    struct fc_directory files = {0};
+    struct fc_directory files = {};
     enum fc_err err = fc_directory_list(slash ? folder : ".", FC_DIRECTORY_VISIBLE, &files);
     if (err != FC_E_NOMEM) /* a folder that cannot be read is not an error */
         err = FC_OK;
@@ -171,6 +172,6 @@ void fc_shape_paths_finish(struct fc_shape_paths *paths)
     fc_shape_files_finish(&paths->loaded);
     fc_arena_finish(&paths->memory);
     free(paths->files);
-    paths->files = NULL;
+    paths->files = nullptr;
     paths->count = 0;
 }

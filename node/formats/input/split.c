@@ -150,10 +150,10 @@ static void visit_references(struct graph *graph, const struct node *from,
                              const struct fc_json_view *value, reference_visitor *each)
 {
     const bool nested = fc_json_view_is_object(value) || fc_json_view_is_array(value);
-    const char *id = fc_json_view_is_object(value) ? fc_member_id(value) : NULL;
+    const char *id = fc_json_view_is_object(value) ? fc_member_id(value) : nullptr;
     if (id)
         visit_nodes_with_id(graph, from, id, each);
-    for (const struct fc_json_view *part = nested ? value->first : NULL; part; part = part->next)
+    for (const struct fc_json_view *part = nested ? value->first : nullptr; part; part = part->next)
         visit_references(graph, from, part, each);
 }
 
@@ -204,7 +204,7 @@ static enum fc_err join_nodes(struct graph *graph, struct fc_buf *out)
 static enum fc_err emit_subject(struct graph *graph, struct node *subject, struct fc_span array,
                                 struct splitter *splitter)
 {
-    struct fc_buf joined = {0};
+    struct fc_buf joined = {};
     graph->subject++;
     graph->found_count = 0;
     collect_node(graph, subject, subject);
@@ -244,12 +244,12 @@ static enum fc_err emit_subjects(struct graph *graph, struct fc_span array,
  * `each`. */
 static enum fc_err split_graph(struct fc_span array, struct splitter *splitter, bool *is_graph)
 {
-    struct fc_arena arena = {0};
-    const struct fc_json_view *root = NULL;
+    struct fc_arena arena = {};
+    const struct fc_json_view *root = nullptr;
     *is_graph = false;
     if (array.len > FC_CONTENT_BYTES_MAX)
         return FC_OK;
-    enum fc_err err = fc_json_view_load(&arena, array, true, &root, NULL);
+    enum fc_err err = fc_json_view_load(&arena, array, true, &root, nullptr);
     if (err != FC_OK || fc_json_view_count(root) == 0) { /* the caller splits the array instead */
         fc_arena_finish(&arena);
         return err == FC_E_NOMEM ? err : FC_OK;

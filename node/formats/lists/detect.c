@@ -20,12 +20,12 @@ static bool may_be_list(struct fc_span text)
 
 enum fc_err fc_list_detect(struct fc_span bytes, struct fc_list_format *out, struct fc_error *error)
 {
-    struct fc_buf json = {0};
-    const struct fc_mapping *mapping = NULL;
+    struct fc_buf json = {};
+    const struct fc_mapping *mapping = nullptr;
     enum fc_err err = FC_OK;
-    *out = (struct fc_list_format){0};
+    *out = (struct fc_list_format){};
     if ((fc_archive_detect(bytes) ? bytes.len <= PACKED_BYTES_MAX : may_be_list(bytes)) &&
-        fc_response_normalise(bytes, false, &json, &(struct fc_error){0}) == FC_OK &&
+        fc_response_normalise(bytes, false, &json, &(struct fc_error){}) == FC_OK &&
         may_be_list(fc_buf_span(&json))) {
         out->is_list = fc_listed_offers_detect(fc_buf_span(&json));
         if (!out->is_list && !fc_span_contains(fc_buf_span(&json), "\"@id\""))

@@ -49,7 +49,7 @@ void fc_list_drift_check_date(struct fc_price_list *list, uint64_t now_ms)
     char text[FC_LIST_DRIFT_BYTES], date[FC_DATE_TEXT_BYTES];
     const struct fc_list_check check = {.checked_ms = fc_price_list_checked_ms(list, now_ms),
                                         .max_age_days = list->settings.max_age_days};
-    if (check.checked_ms == now_ms || fc_list_state(check, now_ms, NULL) != FC_LIST_STALE)
+    if (check.checked_ms == now_ms || fc_list_state(check, now_ms, nullptr) != FC_LIST_STALE)
         return;
     (void)snprintf(text, sizeof text,
                    "the list was exported on %.10s, longer ago than --max-age, so it is stale: "

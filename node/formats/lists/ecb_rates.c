@@ -14,8 +14,8 @@ enum { DAY_MS = 24 * 60 * 60 * 1000, SNIFFED_BYTES = 4096 };
 
 bool fc_ecb_rates_detect(struct fc_span bytes)
 {
-    struct fc_buf storage = {0};
-    struct fc_span text = {0};
+    struct fc_buf storage = {};
+    struct fc_span text = {};
     char name[FC_XML_NAME_BYTES];
     unsigned cubes = 0;
     const struct fc_span start =
@@ -93,8 +93,8 @@ static enum fc_err on_start(void *ctx, const char *name, const char **attributes
     reader->is_in_sender = strcmp(fc_xml_local_name(name), "name") == 0 && reader->sender.len == 0;
     if (strcmp(fc_xml_local_name(name), "Cube") != 0)
         return FC_OK;
-    const char *time = fc_xml_attribute_of(attributes, "time", NULL);
-    const char *currency = fc_xml_attribute_of(attributes, "currency", NULL);
+    const char *time = fc_xml_attribute_of(attributes, "time", nullptr);
+    const char *currency = fc_xml_attribute_of(attributes, "currency", nullptr);
     if (time)
         return begin_day(reader, time);
     if (currency)
@@ -133,13 +133,13 @@ static bool has_any_rate(const struct fc_rates *rates)
 enum fc_err fc_ecb_rates_read(struct fc_span bytes, uint64_t now_ms, struct fc_price_list *list,
                               struct fc_error *error)
 {
-    struct fc_error problem = {0};
+    struct fc_error problem = {};
     struct reader reader = {.list = list, .error = &problem, .now_ms = now_ms};
     const struct fc_xml_events events = {&reader, on_start, on_end, on_text};
-    struct fc_rdf_diagnostics diagnostics = {0};
+    struct fc_rdf_diagnostics diagnostics = {};
     list->is_rates = true;
     list->dated_ms = 0;
-    list->rates = (struct fc_rates){0};
+    list->rates = (struct fc_rates){};
     enum fc_err err = fc_xml_events_read(bytes, &events, &diagnostics, error);
     if (problem.text[0])
         err = fc_error_set(error, FC_E_FORMAT, "no exchange rates were taken: %s", problem.text);

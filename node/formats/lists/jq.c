@@ -27,10 +27,10 @@ static void write_program(const struct fc_jq_run *run, struct fc_buf *out)
 static struct fc_span first_complaint(struct fc_span messages, struct fc_buf *storage)
 {
     static const char advice[] = " (Unix shell quoting issues?)";
-    struct fc_span line = {0};
+    struct fc_span line = {};
     while (messages.len > 0 && !fc_span_begins(line, fc_span_str("jq: ")))
         line = fc_span_take(&messages, '\n');
-    const uint8_t *start = line.len > 0 ? memmem(line.data, line.len, "): ", 3) : NULL;
+    const uint8_t *start = line.len > 0 ? memmem(line.data, line.len, "): ", 3) : nullptr;
     if (fc_span_begins(line, fc_span_str("jq: error: ")))
         line = fc_span_from(line, strlen("jq: error: "));
     else if (start && fc_span_begins(line, fc_span_str("jq: error (at")))
@@ -48,7 +48,7 @@ static struct fc_span first_complaint(struct fc_span messages, struct fc_buf *st
 static enum fc_err explain(enum fc_err err, const struct fc_error *fault, struct fc_span messages,
                            struct fc_error *error)
 {
-    struct fc_buf storage = {0};
+    struct fc_buf storage = {};
     const struct fc_span complaint = first_complaint(messages, &storage);
     if (err == FC_E_MISSING)
         fc_error_set(error, err, "jq %s. Price lists need it: install the package jq", fault->text);
@@ -77,9 +77,9 @@ static enum fc_err deliver(const struct fc_jq_run *run, struct fc_span output,
                             "the mapping stopped before its end: it must not call halt");
     output.len -= strlen(END_MARKER "\n");
     while (output.len > 0 && err == FC_OK) {
-        struct fc_json_value *result = NULL;
-        err = fc_json_parse(fc_span_take(&output, '\n'), &result, NULL);
-        const char *tag = err == FC_OK ? fc_json_as_text(fc_json_at(result, 0)) : NULL;
+        struct fc_json_value *result = nullptr;
+        err = fc_json_parse(fc_span_take(&output, '\n'), &result, nullptr);
+        const char *tag = err == FC_OK ? fc_json_as_text(fc_json_at(result, 0)) : nullptr;
         if (tag)
             err = run->each(run->ctx, tag, result);
         else if (err != FC_E_NOMEM)
@@ -93,13 +93,13 @@ static enum fc_err deliver(const struct fc_jq_run *run, struct fc_span output,
 
 enum fc_err fc_jq_run(const struct fc_jq_run *run, struct fc_error *error)
 {
-    struct fc_buf program = {0}, output = {0}, messages = {0};
-    struct fc_error fault = {0};
+    struct fc_buf program = {}, output = {}, messages = {};
+    struct fc_error fault = {};
     write_program(run, &program);
     const char *const words[] = {"jq",        "-c",    (const char *)program.data,
                                  "--arg",     "url",   run->url ? run->url : "",
                                  "--argjson", "saved", run->is_saved ? "true" : "false",
-                                 NULL};
+                                 nullptr};
     const struct fc_confined_program confined = {words, run->input, FC_JQ_TIMEOUT_MS,
                                                  FC_JQ_OUTPUT_BYTES_MAX, FC_JQ_MEMORY_BYTES};
     enum fc_err err = fc_buf_check(&program);

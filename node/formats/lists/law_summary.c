@@ -18,7 +18,7 @@ static void put_cell(const char *label, const struct fc_json_value *cell, struct
 
 void fc_law_summary_write(const struct fc_json_value *service, struct fc_buf *out)
 {
-    struct fc_buf facts = {0};
+    struct fc_buf facts = {};
     put_cell("registered office:", fc_json_get(service, "Registered office"), &facts);
     put_cell("headquarters:", fc_json_get(service, "Headquarters"), &facts);
     put_cell("parent companies:", fc_json_get(service, "Parent companies"), &facts);

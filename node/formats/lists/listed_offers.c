@@ -20,7 +20,7 @@ typedef const struct fc_json_value *json;
 /* JSON-LD writes a single value without an array. */
 static size_t count_of(json value)
 {
-    return fc_json_kind(value) == FC_JSON_ARRAY ? fc_json_count(value) : value != NULL;
+    return fc_json_kind(value) == FC_JSON_ARRAY ? fc_json_count(value) : value != nullptr;
 }
 
 static json item_of(json value, size_t index)
@@ -37,13 +37,13 @@ static const char *local_name(const char *name)
 
 static json member(json object, const char *name)
 {
-    void *cursor = NULL;
+    void *cursor = nullptr;
     json value;
     const char *each;
     while ((each = fc_json_next(object, &cursor, &value)))
         if (strcmp(local_name(each) + (each[0] == '@'), name) == 0)
             return value;
-    return NULL;
+    return nullptr;
 }
 
 static bool has_type(json object, const char *type)
@@ -82,14 +82,14 @@ bool fc_listed_offers_is_page(const struct fc_json_value *response)
 /* A catalogue of datasets is left to the reader of DCAT. */
 bool fc_listed_offers_detect(struct fc_span bytes)
 {
-    struct fc_buf text = {0};
-    struct fc_json_value *response = NULL;
+    struct fc_buf text = {};
+    struct fc_json_value *response = nullptr;
     bool is_list = false;
-    if (fc_response_normalise(bytes, false, &text, &(struct fc_error){0}) == FC_OK &&
-        fc_json_parse(fc_buf_span(&text), &response, NULL) == FC_OK) {
+    if (fc_response_normalise(bytes, false, &text, &(struct fc_error){}) == FC_OK &&
+        fc_json_parse(fc_buf_span(&text), &response, nullptr) == FC_OK) {
         json nodes = nodes_of(response);
         for (size_t i = 0; i < count_of(nodes) && !is_list; i++)
-            is_list = catalogue_in(item_of(nodes, i)) != NULL;
+            is_list = catalogue_in(item_of(nodes, i)) != nullptr;
         is_list = (is_list && !fc_span_contains(fc_buf_span(&text), "Dataset\"")) ||
                   fc_listed_offers_is_page(response);
     }
@@ -104,16 +104,16 @@ bool fc_listed_offers_detect(struct fc_span bytes)
 static const char *collection_of(const char *name, json value)
 {
     if (!name || fc_json_kind(value) != FC_JSON_OBJECT)
-        return NULL;
+        return nullptr;
     if (strcmp(name, "productSpecification") == 0)
-        return fc_json_get(value, "productSpecCharacteristic") ? NULL : name;
+        return fc_json_get(value, "productSpecCharacteristic") ? nullptr : name;
     const bool is_price =
         strcmp(name, "productOfferingPrice") == 0 || strcmp(name, "bundledPopRelationship") == 0;
     if (!is_price)
-        return NULL;
+        return nullptr;
     const bool is_complete = fc_json_get(value, "price") || fc_json_get(value, "priceType") ||
                              fc_json_get(value, "bundledPopRelationship");
-    return is_complete ? NULL : "productOfferingPrice";
+    return is_complete ? nullptr : "productOfferingPrice";
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by DEPTH_MAX */
@@ -121,7 +121,7 @@ static void visit_links(const char *name, json value, unsigned depth,
                         const struct fc_offer_locator *locator)
 {
     char url[FC_URL_BYTES];
-    void *cursor = NULL;
+    void *cursor = nullptr;
     json inner;
     const char *each;
     if (collection_of(name, value)) {
@@ -137,7 +137,7 @@ static void visit_links(const char *name, json value, unsigned depth,
 void fc_listed_offers_visit_links(const struct fc_json_value *response,
                                   const struct fc_offer_locator *locator)
 {
-    visit_links(NULL, response, 0, locator);
+    visit_links(nullptr, response, 0, locator);
 }
 
 /* -- writing an item --------------------------------------------------------------------------- */
@@ -173,8 +173,8 @@ static json find_node(const struct reader *reader, const char *name)
 {
     struct fc_hash hash;
     const json *found =
-        name ? (const json *)fc_hash_map_get(&reader->nodes, name_key(name, &hash)) : NULL;
-    return found ? *found : NULL;
+        name ? (const json *)fc_hash_map_get(&reader->nodes, name_key(name, &hash)) : nullptr;
+    return found ? *found : nullptr;
 }
 
 static enum fc_err add_node(struct reader *reader, const char *name, json node)
@@ -231,7 +231,7 @@ static void put_member(struct reader *reader, const char *name, json value, unsi
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by DEPTH_MAX */
 static void put_members(struct reader *reader, json object, unsigned depth, struct fc_buf *out)
 {
-    void *cursor = NULL;
+    void *cursor = nullptr;
     json value;
     const char *name;
     while ((name = fc_json_next(object, &cursor, &value)))
@@ -267,12 +267,12 @@ static const char *label_of(json item)
         for (size_t k = 0; k < sizeof names / sizeof names[0]; k++)
             if (fc_json_as_text(member(nodes[i], names[k])))
                 return fc_json_as_text(member(nodes[i], names[k]));
-    return NULL;
+    return nullptr;
 }
 
 static void put_made_id(const struct reader *reader, const char *label, struct fc_buf *out)
 {
-    struct fc_buf id = {0};
+    struct fc_buf id = {};
     const size_t len = strcspn(reader->base, "#");
     fc_buf_format(&id, "%.*s%s", (int)len, reader->base,
                   strchr("/:", reader->base[len - 1]) ? "" : "#");
@@ -332,17 +332,18 @@ static enum fc_err keep_item(struct reader *reader, struct item *item)
                                    sizeof reader->item_count) != FC_OK))
         return FC_E_NOMEM;
     reader->items[reader->item_count++] = *item;
-    *item = (struct item){0};
+    *item = (struct item){};
     return FC_OK;
 }
 
 static enum fc_err add_item(struct reader *reader, json value, bool is_json_ld)
 {
     struct item item = {.record = ++reader->list->records};
-    struct fc_document document = {0};
-    struct fc_error fault = {0};
+    struct fc_document document = {};
+    struct fc_error fault = {};
     reader->copies = 0;
-    reader->problem = member(value, "type") || member(value, "name") ? NULL : "it is not described";
+    reader->problem =
+        member(value, "type") || member(value, "name") ? nullptr : "it is not described";
     begin_document(reader, value, is_json_ld, &item.document);
     fc_buf_text(&item.document, "}");
     enum fc_err err = fc_buf_check(&item.document);
@@ -403,14 +404,14 @@ static json provider_of(json node, json catalogue)
     }
     const bool is_company = has_type(node, "Organization") || has_type(node, "Corporation") ||
                             has_type(node, "LocalBusiness");
-    return is_company ? node : NULL;
+    return is_company ? node : nullptr;
 }
 
 /* The first node with a catalogue counts, since later ones of a graph are its sections. */
 static enum fc_err add_graph(struct reader *reader, json response)
 {
     const struct fc_list_settings *settings = &reader->list->settings;
-    json nodes = nodes_of(response), owner = NULL;
+    json nodes = nodes_of(response), owner = nullptr;
     unsigned nested = 0;
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < count_of(nodes) && err == FC_OK; i++) {
@@ -438,7 +439,7 @@ static enum fc_err add_graph(struct reader *reader, json response)
 static enum fc_err add_response(struct reader *reader, json response)
 {
     enum fc_err err = FC_OK;
-    reader->context = reader->provider = NULL;
+    reader->context = reader->provider = nullptr;
     if (fc_json_kind(response) == FC_JSON_OBJECT || catalogue_in(fc_json_at(response, 0)) ||
         member(fc_json_at(response, 0), "context"))
         return add_graph(reader, response);
@@ -475,7 +476,7 @@ enum fc_err fc_listed_offers_read(struct fc_price_list *list,
     struct reader reader = {.list = list, .locator = locator};
     struct fc_json_value **responses =
         (struct fc_json_value **)calloc(list->response_count + 1, sizeof *responses);
-    struct fc_span rest = fc_buf_span(&list->responses), text, previous = {0};
+    struct fc_span rest = fc_buf_span(&list->responses), text, previous = {};
     const char *url;
     size_t count = 0;
     enum fc_err err = responses ? FC_OK : FC_E_NOMEM;

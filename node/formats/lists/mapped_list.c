@@ -89,7 +89,7 @@ enum fc_err fc_mapped_list_law(const struct fc_list_settings *settings, struct f
                                   .url = settings->url,
                                   .ctx = summary,
                                   .each = on_service};
-    return run_mapping(settings, run, &(struct fc_error){0});
+    return run_mapping(settings, run, &(struct fc_error){});
 }
 
 /* -- from records to rows ---------------------------------------------------------------------- */
@@ -148,10 +148,10 @@ static enum fc_err add_row(struct reader *reader, uint64_t record, const struct 
     const bool lacks_provider = !is_size && !fc_json_get_text(row, "Provider");
     const struct fc_default_cell defaults[] = {
         {"Type", "Service"},
-        {"Variant of", is_size ? service : NULL},
-        {"Provider", lacks_provider ? reader->provider : NULL},
+        {"Variant of", is_size ? service : nullptr},
+        {"Provider", lacks_provider ? reader->provider : nullptr},
         {0}};
-    struct fc_error fault = {0};
+    struct fc_error fault = {};
     const enum fc_err err = fc_row_table_add(&reader->table, record, row, defaults, &fault);
     if (err == FC_E_FORMAT)
         fail_record(reader, record,
@@ -171,9 +171,9 @@ static enum fc_err add_register_row(struct reader *reader, const struct fc_json_
 {
     const uint64_t record = ++reader->list->records;
     const char *holder = fc_json_get_text(row, "Holder");
-    struct fc_error fault = {0};
+    struct fc_error fault = {};
     const enum fc_err err =
-        fc_row_table_add(&reader->table, record, row, &(struct fc_default_cell){0}, &fault);
+        fc_row_table_add(&reader->table, record, row, &(struct fc_default_cell){}, &fault);
     if (err == FC_E_FORMAT)
         fail_record(reader, record, holder ? holder : "no holder", fault.text);
     return err == FC_E_FORMAT ? FC_OK : err;
@@ -195,7 +195,7 @@ static enum fc_err add_service(struct reader *reader, const struct fc_json_value
     if (list->is_register || list->settings.service || fc_json_kind(row) != FC_JSON_OBJECT)
         return FC_OK;
     const char *id = fc_json_get_text(row, "ID");
-    struct fc_buf key = {0};
+    struct fc_buf key = {};
     fc_buf_text(&key, list->prefix);
     fc_percent_encode(fc_span_str(id ? id : ""), &key);
     (void)snprintf(list->service_key, sizeof list->service_key, "%.*s", (int)key.len,
@@ -273,7 +273,7 @@ static struct fc_table_row *row_numbered(struct reader *reader, uint32_t number)
 {
     enum { FIRST_DATA_ROW = 2 }; /* a sheet counts from 1, and begins with its headings */
     if (number < FIRST_DATA_ROW || number - FIRST_DATA_ROW >= reader->table.row_count)
-        return NULL;
+        return nullptr;
     return &reader->table.rows[number - FIRST_DATA_ROW];
 }
 
@@ -338,7 +338,7 @@ static enum fc_err read_rows(struct reader *reader)
 {
     struct fc_price_list *list = reader->list;
     struct fc_row_table *table = &reader->table;
-    struct fc_buf csv = {0};
+    struct fc_buf csv = {};
     char list_key[FC_LIST_KEY_BYTES];
     fc_buf_append(&reader->aliases, "", 1);
     if (reader->aliases.failed)
@@ -351,11 +351,11 @@ static enum fc_err read_rows(struct reader *reader)
         .is_listed = true,
         .aliases = (const char *)reader->aliases.data,
         .aliased_key = list->service_key,
-        .derived_from = list->settings.url ? fc_list_key(list->settings.url, list_key) : NULL};
+        .derived_from = list->settings.url ? fc_list_key(list->settings.url, list_key) : nullptr};
     const struct fc_sheet_sink sink = {.ctx = reader,
                                        .offer = on_offer,
                                        .problem = on_problem,
-                                       .is_current = reader->cache ? is_cached : NULL};
+                                       .is_current = reader->cache ? is_cached : nullptr};
     for (size_t i = 0; i < table->row_count; i++)
         if (table->rows[i].is_repeated)
             settle_as_failed(reader, &table->rows[i],
@@ -402,7 +402,7 @@ enum fc_err fc_mapped_list_read(struct fc_price_list *list, bool is_saved,
 {
     const struct fc_list_settings *settings = &list->settings;
     struct reader reader = {.list = list, .sink = sink, .error = error};
-    struct fc_buf input = {0};
+    struct fc_buf input = {};
     const struct fc_span host = fc_url_host(fc_span_str(settings->url ? settings->url : ""));
     const struct fc_span provider = host.len > 0 ? host : fc_span_str(settings->mapping);
     (void)snprintf(reader.provider, sizeof reader.provider, "%.*s", (int)provider.len,
@@ -424,7 +424,7 @@ enum fc_err fc_mapped_list_read(struct fc_price_list *list, bool is_saved,
                                   .each = on_result};
     enum fc_err err = input.failed ? FC_E_NOMEM : run_mapping(settings, run, error);
     fc_buf_finish(&input);
-    reader.cache = list->cache_path ? fc_row_cache_open(list->cache_path) : NULL;
+    reader.cache = list->cache_path ? fc_row_cache_open(list->cache_path) : nullptr;
     if (err == FC_OK && list->is_register) {
         list->register_rows = reader.offers = reader.table.row_count;
         err = reader.offers > 0 ? fc_row_table_write(&reader.table, &list->register_sheet) : FC_OK;

@@ -17,7 +17,7 @@ static void finish_notes(struct fc_list_notes *notes)
 void fc_price_list_finish(struct fc_price_list *list)
 {
     free(list->cache_path);
-    list->cache_path = NULL;
+    list->cache_path = nullptr;
     fc_buf_finish(&list->responses);
     fc_buf_finish(&list->law_summary);
     fc_buf_finish(&list->columns);
@@ -113,6 +113,6 @@ void fc_price_list_json(struct fc_json *json, const struct fc_price_list *list)
     fc_json_end(json);
     fc_json_array(json, "warnings");
     for (size_t i = 0; i < list->warnings.count; i++)
-        fc_json_text(json, NULL, list->warnings.items[i].text);
+        fc_json_text(json, nullptr, list->warnings.items[i].text);
     fc_json_end(json);
 }

@@ -51,9 +51,9 @@ static void quote_large_integers(struct fc_span text, struct fc_buf *out)
 
 static enum fc_err add_json(struct fc_span text, struct fc_buf *out, struct fc_error *error)
 {
-    struct fc_buf quoted = {0};
-    struct fc_json_value *value = NULL;
-    struct fc_error fault = {0};
+    struct fc_buf quoted = {};
+    struct fc_json_value *value = nullptr;
+    struct fc_error fault = {};
     quote_large_integers(text, &quoted);
     enum fc_err err = fc_buf_check(&quoted);
     if (err == FC_OK)
@@ -83,7 +83,7 @@ static enum fc_err put_row(const struct fc_workbook *book, size_t index, struct 
                            struct fc_error *error)
 {
     const struct fc_workbook_row *row = &book->rows[index];
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     for (size_t i = 0; i < row->count; i++) {
         const struct fc_cell *cell = &book->cells[row->first + i];
         const struct fc_cell *heading = fc_workbook_cell(book, 0, cell->column);
@@ -107,14 +107,14 @@ static enum fc_err add_table(struct fc_span bytes, struct fc_buf *out, struct fc
 {
     struct fc_workbook book;
     struct fc_json *json = fc_json_create();
-    enum fc_err err = fc_workbook_read(bytes, &(struct fc_workbook_options){0}, &book);
+    enum fc_err err = fc_workbook_read(bytes, &(struct fc_workbook_options){}, &book);
     if (err != FC_OK && err != FC_E_NOMEM)
         fc_error_set(error, err, "%s", book.error.message);
     else if (err == FC_OK && book.row_count > 0 &&
              book.rows[0].worksheet != book.rows[book.row_count - 1].worksheet)
         err = fc_error_set(error, FC_E_FORMAT,
                            "it has several worksheets: save the one with the list as CSV");
-    fc_json_array(json, NULL);
+    fc_json_array(json, nullptr);
     for (size_t i = 1; err == FC_OK && i < book.row_count; i++)
         err = put_row(&book, i, json, error);
     fc_json_end(json);
@@ -137,7 +137,7 @@ struct normaliser {
 static enum fc_err add_file(void *ctx, const struct fc_unpacked *file)
 {
     struct normaliser *normaliser = ctx;
-    struct fc_buf storage = {0};
+    struct fc_buf storage = {};
     struct fc_span text;
     if (normaliser->files++ > 0)
         return fc_error_set(normaliser->error, FC_E_FORMAT, "it holds several files: unpack them");

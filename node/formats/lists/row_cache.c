@@ -52,7 +52,7 @@ struct fc_row_cache *fc_row_cache_open(const char *path)
         cache->path = strdup(path);
     if (!cache || !cache->path || fc_codec_create(&cache->codec) != FC_OK) {
         fc_row_cache_close(cache, false);
-        return NULL;
+        return nullptr;
     }
     if (fc_file_read(path, FILE_BYTES_MAX, &cache->loaded) == FC_OK)
         index_records(cache);
@@ -83,12 +83,12 @@ struct fc_span fc_row_cache_find(struct fc_row_cache *cache, const struct fc_has
     const void *found = fc_hash_map_get(&cache->records, fc_span(fingerprint->b, HASH_BYTES));
     struct fc_span record;
     if (!found)
-        return (struct fc_span){0};
+        return (struct fc_span){};
     memcpy(&record, found, sizeof record);
     fc_buf_clear(&cache->document);
     if (fc_content_unpack(cache->codec, fc_span(record.data + HEAD_BYTES, record.len - HEAD_BYTES),
                           FC_CONTENT_BYTES_MAX, &cache->document) != FC_OK)
-        return (struct fc_span){0};
+        return (struct fc_span){};
     fc_buf_append(&cache->kept, record.data, record.len);
     return fc_buf_span(&cache->document);
 }

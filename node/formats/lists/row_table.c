@@ -73,9 +73,9 @@ static enum fc_err set_cell(struct fc_row_table *table, const char **cells, cons
 static enum fc_err fill_cells(struct fc_row_table *table, const struct fc_json_value *row,
                               const char **cells, struct fc_error *error)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     const struct fc_json_value *value;
-    void *cursor = NULL;
+    void *cursor = nullptr;
     const char *heading;
     enum fc_err err = FC_OK;
     while (err == FC_OK && (heading = fc_json_next(row, &cursor, &value))) {
@@ -97,7 +97,7 @@ static enum fc_err fill_cells(struct fc_row_table *table, const struct fc_json_v
 static enum fc_err read_id(struct fc_row_table *table, const struct fc_json_value *row,
                            const char **id, struct fc_error *error)
 {
-    struct fc_buf raw = {0}, text = {0};
+    struct fc_buf raw = {}, text = {};
     const bool is_scalar = put_scalar(fc_json_get(row, "ID"), &raw);
     fc_cell_normalise(fc_buf_span(&raw), &text);
     *id = text.len > 0 ? fc_arena_copy(&table->arena, fc_buf_span(&text)) : "";
@@ -127,7 +127,7 @@ enum fc_err fc_row_table_add(struct fc_row_table *table, uint64_t record,
                              const struct fc_json_value *row,
                              const struct fc_default_cell *defaults, struct fc_error *error)
 {
-    const char *cells[FC_ROW_TABLE_COLUMNS_MAX] = {0};
+    const char *cells[FC_ROW_TABLE_COLUMNS_MAX] = {};
     struct fc_table_row added = {.record = record};
     enum fc_err err = table->is_register ? FC_OK : read_id(table, row, &added.id, error);
     if (err == FC_OK)
@@ -155,7 +155,7 @@ enum fc_err fc_row_table_write(const struct fc_row_table *table, struct fc_buf *
     uint64_t record = 1;
     for (size_t i = 0; i < table->row_count; i++, record++) {
         const struct fc_table_row *row = &table->rows[i];
-        const char *cells[FC_ROW_TABLE_COLUMNS_MAX] = {0};
+        const char *cells[FC_ROW_TABLE_COLUMNS_MAX] = {};
         for (; table->is_register && record < row->record; record++)
             fc_table_writer_row(&writer, cells, table->column_count);
         if (!row->is_repeated)

@@ -64,7 +64,7 @@ static const struct fc_price_plan *find_successor(const struct fc_price_plan *ol
     for (uint32_t i = 0; i < after.count; i++)
         if (is_similar(old, &after.items[i]) && !continues_any(before, &after.items[i]))
             return &after.items[i];
-    return NULL;
+    return nullptr;
 }
 
 static void append_charge(struct fc_buf *out, const struct fc_charge *charge)

@@ -57,7 +57,7 @@ static uint64_t recurring_cents(const struct fc_monthly *cost)
 static const char *find_suspicion(const struct fc_monthly *before, const struct fc_monthly *after)
 {
     if (before->cents == 0)
-        return NULL;
+        return nullptr;
     if (after->cents == 0)
         return "becomes zero";
     if (fc_price_compare_texts(before->currency, after->currency) != 0)
@@ -75,13 +75,13 @@ static const char *find_suspicion(const struct fc_monthly *before, const struct 
         return "loses its tax statement";
     if (before->min_term_months > 1 && after->min_term_months <= 1)
         return "loses its minimum term";
-    return NULL;
+    return nullptr;
 }
 
 static void compare_costs(const struct fc_monthly *before, const struct fc_monthly *after,
                           struct fc_price_change *out)
 {
-    const char *event = NULL;
+    const char *event = nullptr;
     if (!before->is_known && !after->is_known)
         return;
     if (before->is_known && after->is_known) {
@@ -104,20 +104,21 @@ static void compare_costs(const struct fc_monthly *before, const struct fc_month
 /* Leaves `out` zeroed if the document cannot be read. */
 static enum fc_err read_document(struct fc_span bytes, struct fc_document *out)
 {
-    const enum fc_err err = fc_document_index_cached(NULL, bytes, NULL, out, NULL, NULL);
+    const enum fc_err err =
+        fc_document_index_cached(nullptr, bytes, nullptr, out, nullptr, nullptr);
     if (err != FC_OK)
-        *out = (struct fc_document){0};
+        *out = (struct fc_document){};
     return err == FC_E_NOMEM ? err : FC_OK;
 }
 
 enum fc_err fc_price_change_find(struct fc_span before, struct fc_span after, uint64_t now_ms,
                                  struct fc_price_change *out, struct fc_buf *dropped)
 {
-    *out = (struct fc_price_change){0};
+    *out = (struct fc_price_change){};
     if (!dropped && fc_small_change_is(before, after))
         return FC_OK;
 
-    struct fc_document old = {0}, new = {0};
+    struct fc_document old = {}, new = {};
     const int32_t day = fc_day_of(now_ms);
     enum fc_err err = read_document(before, &old);
     const struct fc_monthly *old_cost = &fc_price_period_on(old.about.prices, day)->monthly;

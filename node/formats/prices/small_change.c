@@ -12,7 +12,8 @@ static const char tax_statement[] = "\"schema:valueAddedTaxIncluded\"";
 /* Removes and returns all up to the end of the first `mark`. It is empty if there is none. */
 static struct fc_span take_through(struct fc_span *text, const char *mark)
 {
-    const uint8_t *found = text->len > 0 ? memmem(text->data, text->len, mark, strlen(mark)) : NULL;
+    const uint8_t *found =
+        text->len > 0 ? memmem(text->data, text->len, mark, strlen(mark)) : nullptr;
     if (!found)
         return fc_span(text->data, 0);
     const struct fc_span taken = fc_span(text->data, (size_t)(found - text->data) + strlen(mark));

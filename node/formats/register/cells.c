@@ -24,8 +24,8 @@ static const struct fc_cell *cell_at(const struct fc_workbook *book,
                                      enum fc_register_column column)
 {
     const struct fc_cell *heading = layout->headings[column];
-    const struct fc_cell *cell = heading ? fc_workbook_cell(book, row, heading->column) : NULL;
-    return cell && !fc_local_is_placeholder(fc_workbook_text(book, cell->text)) ? cell : NULL;
+    const struct fc_cell *cell = heading ? fc_workbook_cell(book, row, heading->column) : nullptr;
+    return cell && !fc_local_is_placeholder(fc_workbook_text(book, cell->text)) ? cell : nullptr;
 }
 
 static const struct fc_cell *cell_of(const struct fc_register_sheet *sheet,
@@ -39,24 +39,24 @@ static const char *read_text(const struct fc_register_sheet *sheet, struct fc_re
 {
     const struct fc_cell *cell = cell_of(sheet, at);
     if (!cell)
-        return NULL;
+        return nullptr;
     const char *text = fc_workbook_text(&sheet->book, cell->text);
     if (cell->kind == FC_CELL_ERROR) {
         fc_register_sheet_report(sheet, at, FC_REGISTER_ERROR, "cell_error",
                                  "the cell shows an error or has no result: correct its formula");
-        return NULL;
+        return nullptr;
     }
     if (cell->kind == FC_CELL_UNCLEAR) {
         fc_register_sheet_report(sheet, at, FC_REGISTER_ERROR, "unclear_value", "%s",
                                  fc_cell_problem(&sheet->book, cell));
-        return NULL;
+        return nullptr;
     }
     /* The list of offers has its own limits, in read_offers. */
     if (at.column != FC_REGISTER_OFFERS && strlen(text) > FC_REGISTER_TEXT_BYTES_MAX) {
         fc_register_sheet_report(sheet, at, FC_REGISTER_ERROR, "too_large",
                                  "the text is longer than the limit of %d bytes: shorten it",
                                  FC_REGISTER_TEXT_BYTES_MAX);
-        return NULL;
+        return nullptr;
     }
     return text;
 }
@@ -83,7 +83,8 @@ static const struct fc_code *read_scheme(const struct fc_register_sheet *sheet,
         return wanted;
     const char *text = read_required(
         sheet, at, "the scheme is missing: fill it in, or give --scheme for the whole sheet");
-    const struct fc_code *scheme = text ? fc_code_find(FC_CODES_SCHEME, fc_span_str(text)) : NULL;
+    const struct fc_code *scheme =
+        text ? fc_code_find(FC_CODES_SCHEME, fc_span_str(text)) : nullptr;
     if (text && !scheme)
         fc_register_sheet_report(sheet, at, FC_REGISTER_ERROR, "unknown_value",
                                  "\"%.80s\" is not a known scheme: write one name or code, such as "
@@ -130,7 +131,8 @@ static void parse_day(const char *text, bool month_first, char out[FC_LOCAL_BYTE
 static struct parsed_days parse_days(const struct fc_workbook *book, const struct fc_cell *cell)
 {
     const char *text = fc_workbook_text(book, cell->text);
-    const double serial = cell->kind == FC_CELL_NUMBER && !cell->has_unit ? strtod(text, NULL) : 0;
+    const double serial =
+        cell->kind == FC_CELL_NUMBER && !cell->has_unit ? strtod(text, nullptr) : 0;
     char converted[FC_SERIAL_DATE_BYTES];
     struct parsed_days days;
     if (serial >= FIRST_SERIAL && serial < LAST_SERIAL &&
@@ -167,7 +169,7 @@ static const char *read_day(struct fc_register_sheet *sheet, struct fc_register_
     const char *text = read_text(sheet, at);
     const struct fc_cell *cell = cell_of(sheet, at);
     if (!text || !cell)
-        return NULL;
+        return nullptr;
 
     const struct parsed_days days = parse_days(&sheet->book, cell);
     const enum fc_sheet_dates order = at.line->layout->dates;
@@ -180,14 +182,14 @@ static const char *read_day(struct fc_register_sheet *sheet, struct fc_register_
         fc_register_sheet_report(
             sheet, at, FC_REGISTER_ERROR, "invalid_date",
             "\"%.60s\" is not a valid day since 1970: write it like 2027-03-31", text);
-        return NULL;
+        return nullptr;
     }
     if (month_first[0] && strcmp(day, month_first) != 0) {
         fc_register_sheet_report(sheet, at, FC_REGISTER_ERROR, "ambiguous_date",
                                  "\"%.60s\" is ambiguous: it can mean %s or %s. Write it like "
                                  "that, or specify --dates dmy or --dates mdy",
                                  text, day_first, month_first);
-        return NULL;
+        return nullptr;
     }
     return fc_sheet_copy_text(&sheet->memory, fc_span_str(day));
 }
@@ -209,8 +211,8 @@ static const char *web_address(struct fc_register_sheet *sheet, const char *text
 {
     const char *url = fc_sheet_parse_url(&sheet->memory, text);
     if (!url || strlen(url) > FC_REGISTER_TEXT_BYTES_MAX)
-        return NULL;
-    return fc_url_is_web(fc_span_str(url)) ? url : NULL;
+        return nullptr;
+    return fc_url_is_web(fc_span_str(url)) ? url : nullptr;
 }
 
 /* Reads the URL from the cell's text or, if that is only a caption, from the cell's hyperlink. */
@@ -219,7 +221,7 @@ static const char *read_url(struct fc_register_sheet *sheet, struct fc_register_
     const char *text = read_text(sheet, at);
     const struct fc_cell *cell = cell_of(sheet, at);
     if (!text || !cell)
-        return NULL;
+        return nullptr;
     const char *url = web_address(sheet, text);
     if (!url && cell->link)
         url = web_address(sheet, fc_workbook_text(&sheet->book, cell->link));
@@ -236,7 +238,7 @@ static const char *read_website(struct fc_register_sheet *sheet, struct fc_regis
     const char *text = read_text(sheet, at);
     const struct fc_cell *cell = cell_of(sheet, at);
     if (!text || !cell)
-        return NULL;
+        return nullptr;
     const char *const candidates[] = {text,
                                       cell->link ? fc_workbook_text(&sheet->book, cell->link) : ""};
     for (size_t i = 0; i < sizeof candidates / sizeof candidates[0]; i++) {
@@ -253,7 +255,7 @@ static const char *read_website(struct fc_register_sheet *sheet, struct fc_regis
                              "\"%.80s\" is not a website: write one address in ASCII, such as "
                              "https://example.eu",
                              text);
-    return NULL;
+    return nullptr;
 }
 
 /* Returns the kind of number that a heading such as "VAT ID" stands for, or NULL. */
@@ -265,7 +267,7 @@ static const char *kind_in_heading(const char *heading)
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
         if (strcasestr(heading, kinds[i][0]))
             return kinds[i][1];
-    return NULL;
+    return nullptr;
 }
 
 /* A SIRET begins with its company's SIREN, and a spreadsheet drops the leading zeros of both. */

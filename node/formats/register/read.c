@@ -4,7 +4,7 @@
 #include "node/formats/register/internal.h"
 #include "store/util/text/audience_words.h"
 
-static const struct fc_register_place whole_file = {NULL, FC_REGISTER_COLUMNS};
+static const struct fc_register_place whole_file = {nullptr, FC_REGISTER_COLUMNS};
 
 static const struct fc_cell *first_cell(const struct fc_workbook *book, size_t row)
 {
@@ -83,14 +83,14 @@ static bool read_headings(const struct fc_register_sheet *sheet, struct fc_regis
 static bool has_required_columns(const struct fc_register_sheet *sheet,
                                  const struct fc_register_layout *layout)
 {
-    const char *missing = NULL;
+    const char *missing = nullptr;
     if (!layout->headings[FC_REGISTER_STATUS])
         missing = "\"status\": add it, with \"valid\" or \"withdrawn\" in every row";
     else if (!layout->headings[FC_REGISTER_SCHEME] && !sheet->options.scheme)
         missing = "\"scheme\": add it, or give --scheme for the whole sheet";
     if (missing)
-        fc_register_report_row(sheet, layout->heading_row, NULL, FC_REGISTER_ERROR, "no_headings",
-                               "there is no column %s", missing);
+        fc_register_report_row(sheet, layout->heading_row, nullptr, FC_REGISTER_ERROR,
+                               "no_headings", "there is no column %s", missing);
     return !missing;
 }
 
@@ -108,7 +108,8 @@ static bool has_values(const struct fc_workbook *book, const struct fc_register_
 {
     for (size_t i = 0; i < FC_REGISTER_COLUMNS; i++) {
         const struct fc_cell *heading = layout->headings[i];
-        const struct fc_cell *cell = heading ? fc_workbook_cell(book, row, heading->column) : NULL;
+        const struct fc_cell *cell =
+            heading ? fc_workbook_cell(book, row, heading->column) : nullptr;
         if (cell &&
             strcmp(fc_workbook_text(book, cell->text), fc_workbook_text(book, heading->text)) != 0)
             return true;
@@ -182,9 +183,9 @@ static enum fc_err read_worksheet(struct fc_register_sheet *sheet,
             has_values(&sheet->book, layout, row))
             read_line(sheet, layout, row);
         else if (row != heading_row)
-            fc_register_report_row(sheet, row, NULL, FC_REGISTER_NOTE, "skipped_row", "skipped: %s",
-                                   row < heading_row ? "it is above the headings"
-                                                     : "it names no certificate");
+            fc_register_report_row(
+                sheet, row, nullptr, FC_REGISTER_NOTE, "skipped_row", "skipped: %s",
+                row < heading_row ? "it is above the headings" : "it names no certificate");
     return sheet->memory.err;
 }
 

@@ -47,7 +47,7 @@ void fc_register_sheet_report(const struct fc_register_sheet *sheet, struct fc_r
                               const char *format, ...)
 {
     char message[MESSAGE_BYTES];
-    struct location found = {0};
+    struct location found = {};
     va_list arguments;
     va_start(arguments, format);
     (void)vsnprintf(message, sizeof message, format, arguments);
@@ -82,5 +82,6 @@ void fc_register_report_row(const struct fc_register_sheet *sheet, size_t row,
     va_start(arguments, format);
     (void)vsnprintf(message, sizeof message, format, arguments);
     va_end(arguments);
-    deliver(sheet, (struct location){&sheet->book.rows[row], NULL, cell}, severity, code, message);
+    deliver(sheet, (struct location){&sheet->book.rows[row], nullptr, cell}, severity, code,
+            message);
 }

@@ -14,8 +14,8 @@ static const struct {
 #include "register_words.inc"
 };
 
-_Static_assert(sizeof rows / sizeof rows[0] == MEANINGS,
-               "register_words.txt must list every column, and then both statuses");
+static_assert(sizeof rows / sizeof rows[0] == MEANINGS,
+              "register_words.txt must list every column, and then both statuses");
 
 /* As fc_fold, but keeps only letters and digits. */
 static size_t fold_letters(struct fc_span text, char *out, size_t capacity)

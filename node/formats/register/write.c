@@ -22,7 +22,7 @@ void fc_register_sheet_write_headings(struct fc_table_writer *writer)
 enum fc_err fc_register_sheet_write_row(struct fc_table_writer *writer,
                                         const struct fc_register_row *row, const char *holder)
 {
-    struct fc_buf offers = {0}, numbers = {0};
+    struct fc_buf offers = {}, numbers = {};
     for (uint32_t i = 0; i < row->company_numbers.count; i++)
         fc_buf_format(&numbers, "%s%s", i > 0 ? "; " : "", row->company_numbers.items[i]);
     fc_buf_append(&numbers, "", 1);

@@ -9,7 +9,7 @@ enum fc_err fc_exported_offer_write(const struct fc_exported_offer *exported, st
 {
     const struct fc_restricted_offer *offer = &exported->offer;
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_uint(json, marker, FORMAT_VERSION);
     fc_json_span(json, "key", offer->key);
     if (exported->error) {
@@ -38,10 +38,10 @@ static struct fc_span member_text(const struct fc_json_value *line, const char *
 enum fc_err fc_exported_offer_read(struct fc_span line, struct fc_json_value **tree,
                                    struct fc_exported_offer *out)
 {
-    *tree = NULL;
+    *tree = nullptr;
     if (line.len == 0 || !memmem(line.data, line.len, marker, sizeof marker - 1))
         return FC_E_MISSING;
-    if (fc_json_parse(line, tree, NULL) == FC_E_NOMEM)
+    if (fc_json_parse(line, tree, nullptr) == FC_E_NOMEM)
         return FC_E_NOMEM;
     const struct fc_json_value *format = fc_json_get(*tree, marker);
     if (!format)

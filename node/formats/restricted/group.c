@@ -30,11 +30,11 @@ enum {
                     FC_RESTRICTED_MEMBERS_MAX * MEMBER_BYTES,
 };
 
-_Static_assert(KEY_BYTES == 48 && MEMBER_BYTES == 64, "both are stored as they are in memory");
+static_assert(KEY_BYTES == 48 && MEMBER_BYTES == 64, "both are stored as they are in memory");
 /* Base64 takes 4 bytes for every 3, and 1024 bytes are allowed for the rest of the JWE. */
-_Static_assert(LARGEST_BYTES / 3 * 4 + FC_RESTRICTED_MEMBERS_MAX * RECIPIENT_BYTES + 1024 <=
-                   FC_CONTENT_BYTES_MAX,
-               "a group fits an entry");
+static_assert(LARGEST_BYTES / 3 * 4 + FC_RESTRICTED_MEMBERS_MAX * RECIPIENT_BYTES + 1024 <=
+                  FC_CONTENT_BYTES_MAX,
+              "a group fits an entry");
 
 /* Rounds a count up to 16, 64, 256, 1,024 or 4,096. */
 static size_t slots_for(size_t count)
@@ -97,7 +97,7 @@ static enum fc_err write_provider_part(const struct sealing *sealing, struct fc_
         return err;
 
     struct fc_jwa_key key;
-    struct fc_jwa_gcm gcm = {0};
+    struct fc_jwa_gcm gcm = {};
     struct fc_hash salt =
         fc_hash2("fedcat.r-salt.1", fc_span(sealing->seed->b, sizeof sealing->seed->b),
                  fc_span(part->data + PREFIX_BYTES, len));
@@ -136,9 +136,9 @@ static enum fc_err read_provider_part(struct fc_span part, const struct fc_restr
                                       const struct fc_box_key *provider,
                                       struct fc_restricted_group *group)
 {
-    struct fc_buf plain = {0};
+    struct fc_buf plain = {};
     struct fc_jwa_key key;
-    struct fc_jwa_gcm gcm = {0};
+    struct fc_jwa_gcm gcm = {};
     if (part.len <= PREFIX_BYTES)
         return FC_E_FORMAT;
 
@@ -158,7 +158,7 @@ static enum fc_err read_provider_part(struct fc_span part, const struct fc_restr
 
 static enum fc_err write_plaintext(const struct sealing *sealing, struct fc_buf *plain)
 {
-    struct fc_buf part = {0};
+    struct fc_buf part = {};
     size_t len = 2 * (size_t)OVERHEAD_BYTES + slots_for(sealing->group->key_count) * KEY_BYTES +
                  sealing->slots * MEMBER_BYTES;
     enum fc_err err = write_provider_part(sealing, &part);
@@ -273,7 +273,7 @@ enum fc_err fc_restricted_group_seal(const struct fc_restricted_group *group,
                                      struct fc_error *error)
 {
     struct sealing sealing = {group, place, provider, seed, fc_box_key_public(provider), 0};
-    struct fc_buf plain = {0};
+    struct fc_buf plain = {};
     if (fc_restricted_kind(place->key) != FC_RESTRICTED_GROUP)
         return fc_error_set(error, FC_E_ARG, "the entry's key is not a group's");
     size_t members = count_members(&sealing);
@@ -297,9 +297,9 @@ static enum fc_err open_group(struct fc_span document, const struct fc_restricte
 {
     struct fc_jwe jwe;
     struct fc_jwa_key kek;
-    struct fc_buf plain = {0};
-    struct fc_span part = {0};
-    *group = (struct fc_restricted_group){0};
+    struct fc_buf plain = {};
+    struct fc_span part = {};
+    *group = (struct fc_restricted_group){};
     enum fc_err err = fc_plaintext_parse_jwe(document, place, FC_RESTRICTED_GROUP, &jwe);
     /* Agree on the key-encryption key (`kek`) with the sender's ephemeral public key (`epk`). */
     if (err == FC_OK && fc_jwe_agree(reader, &jwe.epk, &kek) != FC_OK)

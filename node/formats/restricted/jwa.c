@@ -86,17 +86,17 @@ static EVP_CIPHER_CTX *create_cipher(const EVP_CIPHER *cipher, const uint8_t *ke
                                      const uint8_t *iv, bool encrypt)
 {
     EVP_CIPHER_CTX *ctx = EVP_CIPHER_CTX_new();
-    if (ctx && EVP_CipherInit_ex2(ctx, cipher, key, iv, encrypt, NULL) == 1)
+    if (ctx && EVP_CipherInit_ex2(ctx, cipher, key, iv, encrypt, nullptr) == 1)
         return ctx;
     free_cipher(ctx);
-    return NULL;
+    return nullptr;
 }
 
 enum fc_err fc_jwa_wrap(const uint8_t kek[FC_JWA_KEY_BYTES], const struct fc_jwa_key *key,
                         struct fc_jwa_wrapped *wrapped)
 {
     int len = 0;
-    EVP_CIPHER_CTX *ctx = create_cipher(EVP_aes_256_wrap(), kek, NULL, true);
+    EVP_CIPHER_CTX *ctx = create_cipher(EVP_aes_256_wrap(), kek, nullptr, true);
     bool done = ctx && EVP_CipherUpdate(ctx, wrapped->b, &len, key->b, sizeof key->b) == 1 &&
                 len == sizeof wrapped->b;
     free_cipher(ctx);
@@ -107,7 +107,7 @@ enum fc_err fc_jwa_unwrap(const uint8_t kek[FC_JWA_KEY_BYTES], const struct fc_j
                           size_t count, struct fc_jwa_key *key)
 {
     uint8_t plain[sizeof wrapped->b + 8]; /* OpenSSL asks for the input's size plus a block */
-    EVP_CIPHER_CTX *ctx = create_cipher(EVP_aes_256_wrap(), kek, NULL, false);
+    EVP_CIPHER_CTX *ctx = create_cipher(EVP_aes_256_wrap(), kek, nullptr, false);
     enum fc_err err = ctx ? FC_E_DENIED : FC_E_NOMEM;
     for (size_t i = 0; i < count && err == FC_E_DENIED; i++) {
         int len = 0;
@@ -127,7 +127,8 @@ static bool run_gcm(EVP_CIPHER_CTX *ctx, struct fc_span aad, uint8_t *data, size
     int written;
     assert(aad.len <= INT_MAX && len <= INT_MAX);
     return ctx &&
-           (aad.len == 0 || EVP_CipherUpdate(ctx, NULL, &written, aad.data, (int)aad.len) == 1) &&
+           (aad.len == 0 ||
+            EVP_CipherUpdate(ctx, nullptr, &written, aad.data, (int)aad.len) == 1) &&
            (len == 0 || EVP_CipherUpdate(ctx, data, &written, data, (int)len) == 1);
 }
 

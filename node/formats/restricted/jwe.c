@@ -84,7 +84,7 @@ static enum fc_err write_jwe(const struct fc_jwe_message *message, const struct 
                              const struct fc_jwa_wrapped *recipients, size_t count,
                              struct fc_buf *out)
 {
-    struct fc_buf encoded = {0};
+    struct fc_buf encoded = {};
     size_t start = out->len;
     fc_base64url_encode(fc_buf_span(header), &encoded);
     struct fc_jwa_gcm gcm = {.aad = fc_buf_span(&encoded)};
@@ -120,7 +120,7 @@ enum fc_err fc_jwe_write_a256kw(const struct fc_jwe_message *message,
                                 const uint8_t kek[FC_JWA_KEY_BYTES],
                                 const uint8_t kid[FC_JWE_KID_BYTES], struct fc_buf *out)
 {
-    struct fc_buf header = {0};
+    struct fc_buf header = {};
     struct fc_jwa_wrapped recipient;
     begin_header(FC_JWE_A256KW, message->secrets, &header);
     fc_jwk_bytes_write("kid", fc_span(kid, FC_JWE_KID_BYTES), &header);
@@ -156,7 +156,7 @@ enum fc_err fc_jwe_write_ecdh(const struct fc_jwe_message *message, const struct
                               size_t count, size_t slots, struct fc_buf *out)
 {
     const struct fc_jwe_secrets *secrets = message->secrets;
-    struct fc_buf header = {0};
+    struct fc_buf header = {};
     struct fc_jwa_key kek;
     assert(count > 0 && count <= slots);
     struct fc_jwa_wrapped *recipients = calloc(slots, sizeof *recipients);
@@ -200,7 +200,7 @@ static bool read_text(const struct fc_json_view *object, const char *name, struc
 static enum fc_err read_object(struct fc_arena *arena, struct fc_span text, uint32_t members,
                                const struct fc_json_view **object)
 {
-    enum fc_err err = fc_json_view_read(arena, text, NULL, object, NULL);
+    enum fc_err err = fc_json_view_read(arena, text, nullptr, object, nullptr);
     if (err == FC_E_NOMEM)
         return err;
     return err == FC_OK && has_members(*object, members) ? FC_OK : FC_E_FORMAT;
@@ -225,8 +225,8 @@ static bool read_parameters(const struct fc_json_view *header, enum fc_jwe_alg a
  * something else. */
 static enum fc_err read_header(enum fc_jwe_alg alg, struct fc_jwe *jwe)
 {
-    struct fc_buf text = {0};
-    const struct fc_json_view *header = NULL;
+    struct fc_buf text = {};
+    const struct fc_json_view *header = nullptr;
     enum fc_err err = fc_base64url_decode(jwe->gcm.aad, &text);
     if (err == FC_OK)
         err = text.len > 0 ? read_object(&jwe->arena, fc_buf_span(&text), 4, &header) : FC_E_FORMAT;
@@ -256,7 +256,7 @@ enum fc_err fc_jwe_parse(struct fc_span text, enum fc_jwe_alg alg, size_t recipi
                          struct fc_jwe *jwe)
 {
     const struct fc_json_view *top;
-    *jwe = (struct fc_jwe){0};
+    *jwe = (struct fc_jwe){};
     if (text.len == 0 || text.len > FC_CONTENT_BYTES_MAX)
         return FC_E_FORMAT;
     /* Exactly the six members that are read below. */
@@ -277,7 +277,7 @@ enum fc_err fc_jwe_parse(struct fc_span text, enum fc_jwe_alg alg, size_t recipi
 void fc_jwe_finish(struct fc_jwe *jwe)
 {
     fc_arena_finish(&jwe->arena);
-    *jwe = (struct fc_jwe){0};
+    *jwe = (struct fc_jwe){};
 }
 
 enum fc_err fc_jwe_decrypt(const struct fc_jwe *jwe, const uint8_t kek[FC_JWA_KEY_BYTES],

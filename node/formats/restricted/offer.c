@@ -15,9 +15,9 @@ enum {
 
 /* 128 bytes are allowed for the plaintext's header and framing. Base64 takes 4 bytes for every 3,
  * and 1024 bytes are allowed for the rest of the JWE. */
-_Static_assert(FC_KEY_BYTES_MAX + FC_MEDIA_TYPE_BYTES_MAX + 128 <= FIELD_BYTES, "the fields fit");
-_Static_assert(LARGEST_BYTES / 3 * 4 + 1024 <= FC_CONTENT_BYTES_MAX, "an offer fits an entry");
-_Static_assert(sizeof(struct fc_sip128) == FC_JWE_KID_BYTES, "a kid is a SipHash");
+static_assert(FC_KEY_BYTES_MAX + FC_MEDIA_TYPE_BYTES_MAX + 128 <= FIELD_BYTES, "the fields fit");
+static_assert(LARGEST_BYTES / 3 * 4 + 1024 <= FC_CONTENT_BYTES_MAX, "an offer fits an entry");
+static_assert(sizeof(struct fc_sip128) == FC_JWE_KID_BYTES, "a kid is a SipHash");
 
 /* Hides a plaintext's length by rounding it up to a power of two, or at the top to
  * LARGEST_BYTES. */
@@ -90,7 +90,7 @@ static enum fc_err read_plaintext(struct fc_span plain, const struct fc_restrict
     offer->status = (enum fc_status)fc_unpack_uint(&in, FC_STATUS_REVOKED);
     offer->document = fc_unpack_bin(&in, FC_RESTRICTED_DOCUMENT_BYTES_MAX);
     enum fc_err err = fc_plaintext_check_end(&in);
-    return err == FC_OK && check_offer(offer, NULL) != FC_OK ? FC_E_FORMAT : err;
+    return err == FC_OK && check_offer(offer, nullptr) != FC_OK ? FC_E_FORMAT : err;
 }
 
 enum fc_err fc_restricted_offer_seal(const struct fc_restricted_offer *offer,
@@ -99,7 +99,7 @@ enum fc_err fc_restricted_offer_seal(const struct fc_restricted_offer *offer,
                                      const struct fc_restricted_seed *seed, struct fc_buf *out,
                                      struct fc_error *error)
 {
-    struct fc_buf plain = {0};
+    struct fc_buf plain = {};
     if (fc_restricted_kind(place->key) != FC_RESTRICTED_OFFER)
         return fc_error_set(error, FC_E_ARG, "the entry's key is not a restricted offer's");
     enum fc_err err = check_offer(offer, error);
@@ -154,7 +154,7 @@ enum fc_err fc_restricted_offer_open(struct fc_span document,
                                      struct fc_restricted_opened *opened, struct fc_error *error)
 {
     struct fc_jwe jwe;
-    *opened = (struct fc_restricted_opened){0};
+    *opened = (struct fc_restricted_opened){};
     enum fc_err err =
         parse_and_find_key(document, place, keys, key_count, &jwe, &opened->key_index);
     if (err == FC_OK) {
@@ -173,5 +173,5 @@ enum fc_err fc_restricted_offer_open(struct fc_span document,
 void fc_restricted_opened_finish(struct fc_restricted_opened *opened)
 {
     fc_jwe_plain_finish(&opened->plain);
-    *opened = (struct fc_restricted_opened){0};
+    *opened = (struct fc_restricted_opened){};
 }

@@ -23,15 +23,15 @@ static bool read_key(const struct fc_json_view *jwk, struct fc_key *key)
 enum fc_err fc_reading_key_entry_parse(struct fc_span document, struct fc_key *key,
                                        struct fc_error *error)
 {
-    struct fc_arena arena = {0};
-    const struct fc_json_view *jwk = NULL;
+    struct fc_arena arena = {};
+    const struct fc_json_view *jwk = nullptr;
     enum fc_err err = FC_E_FORMAT;
     if (document.len > 0)
-        err = fc_json_view_read(&arena, document, NULL, &jwk, NULL);
+        err = fc_json_view_read(&arena, document, nullptr, &jwk, nullptr);
     bool valid = err == FC_OK && read_key(jwk, key);
     fc_arena_finish(&arena);
     if (!valid)
-        *key = (struct fc_key){0};
+        *key = (struct fc_key){};
     if (valid || err == FC_E_NOMEM)
         return fc_plaintext_set_error(error, err);
     return fc_error_set(error, FC_E_FORMAT,

@@ -6,13 +6,13 @@
 #include "store/util/json/base64.h"
 
 enum { ID_BYTES = 16 };
-_Static_assert((4 * ID_BYTES + 2) / 3 == FC_RESTRICTED_ID_CHARS, "an id in base64url");
-_Static_assert(sizeof FC_RESTRICTED_GROUP_PREFIX <= sizeof FC_RESTRICTED_OFFER_PREFIX,
-               "both kinds of id fit");
+static_assert((4 * ID_BYTES + 2) / 3 == FC_RESTRICTED_ID_CHARS, "an id in base64url");
+static_assert(sizeof FC_RESTRICTED_GROUP_PREFIX <= sizeof FC_RESTRICTED_OFFER_PREFIX,
+              "both kinds of id fit");
 
 static struct fc_restricted_id id_of(const char *prefix, struct fc_hash hash)
 {
-    struct fc_restricted_id id = {0};
+    struct fc_restricted_id id = {};
     struct fc_buf text = {.data = (uint8_t *)id.text, .cap = sizeof id.text}; /* never grows */
     fc_buf_text(&text, prefix);
     fc_base64url_encode(fc_span(hash.b, ID_BYTES), &text);

@@ -56,7 +56,7 @@ static size_t next_is(const struct fc_reading *reading, size_t index, uint64_t r
 static struct measure read_measure(const struct fc_reading *reading, size_t *last)
 {
     const uint64_t roles = FC_ROLE(UNIT) | FC_ROLE(CURRENCY) | FC_ROLE(LETTER);
-    struct measure measure = {0};
+    struct measure measure = {};
     /* Romanian says "50 de euro". */
     size_t at = fc_phrase_after(reading, *last, roles, FC_ROLE(FILLER));
     if (at == FC_NO_PHRASE || at > *last + 2 || fc_phrase_has(reading, at, FC_ROLE_LETTER, "vcpu"))
@@ -138,7 +138,7 @@ static size_t find_upper_end(const struct fc_reading *reading, const struct amou
 
 static void read_range(const struct fc_reading *reading, struct amount *amount)
 {
-    struct measure measure = {0};
+    struct measure measure = {};
     size_t last = find_upper_end(reading, amount);
     if (fc_phrase_is(reading, last, FC_ROLE(CURRENCY))) {
         measure.currency = reading->phrases[last].values[FC_ROLE_CURRENCY];
@@ -549,7 +549,8 @@ static void read_lone_currency(struct fc_reading *reading)
     fc_extent_add(&extent, fc_phrase_before(reading, lone, FC_ROLE(IN), 0));
     fc_extent_add_negation(reading, &extent);
     if (!extent.is_negated)
-        fc_require(reading, extent, FC_WEIGHT_NONE, "currency", "%s", currency_code(reading, NULL));
+        fc_require(reading, extent, FC_WEIGHT_NONE, "currency", "%s",
+                   currency_code(reading, nullptr));
 }
 
 /* Returns the months of "12 months" or "2 years", or 0 if the amount is no term. */
@@ -699,7 +700,7 @@ static void require_bare_sizes(struct fc_reading *reading, struct bare_sizes *si
     for (size_t i = 1; i < sizes->count; i++)
         if (gigabytes_of(&sizes->items[i]) < gigabytes_of(&sizes->items[smallest]))
             smallest = i;
-    const bool has_memory = fc_requirement_on(reading, "ram") != NULL;
+    const bool has_memory = fc_requirement_on(reading, "ram") != nullptr;
     const bool has_disk = sizes->count > 1 || fc_requirement_on(reading, "disk");
     for (size_t i = 0; i < sizes->count; i++) {
         struct amount *amount = &sizes->items[i];
@@ -774,7 +775,7 @@ static void read_amount(struct fc_reading *reading, size_t number, struct bare_s
 
 void fc_amounts_read(struct fc_reading *reading)
 {
-    struct bare_sizes sizes = {0};
+    struct bare_sizes sizes = {};
     for (size_t i = 0; i < reading->phrase_count; i++)
         if (fc_phrase_is(reading, i, FC_ROLE(NUMBER)) && is_article(reading, i))
             reading->phrases[i].roles &= ~FC_ROLE(NUMBER);

@@ -23,7 +23,7 @@
 static enum fc_weight weight_of_term(const struct fc_query *query, const struct fc_query_term *term)
 {
     const enum fc_attribute attribute = fc_field_attribute(term->field);
-    const struct fc_code *category = NULL;
+    const struct fc_code *category = nullptr;
     if (attribute < FC_ATTRIBUTES && fc_attributes[attribute].owner == FC_OF_FLAVOUR)
         return FC_WEIGHT_CERTAIN;
     if (term->field == FC_QUERY_CATEGORY)
@@ -50,7 +50,7 @@ static void read_given(struct fc_reading *reading, struct fc_span text, struct g
 {
     struct fc_query query;
     fc_query_init(&query);
-    if (fc_query_parse(&query, text, NULL) != FC_OK)
+    if (fc_query_parse(&query, text, nullptr) != FC_OK)
         return;
     given->has_order |= query.sort != FC_QUERY_BEST || fc_span_contains(text, "sort:best");
     given->has_currency |= query.currency != 0;
@@ -238,7 +238,7 @@ static void decline_leftovers(struct fc_reading *reading, size_t first)
 
 static void read_leftovers(struct fc_reading *reading)
 {
-    struct fc_buf query = {0};
+    struct fc_buf query = {};
     write_query(reading, &query);
     for (size_t i = 0; i < reading->phrase_count; i++) {
         /* "backups not needed" */
@@ -292,7 +292,7 @@ static size_t add_requirement(struct fc_reading *reading, size_t index,
                               struct fc_sentence *sentence)
 {
     const struct fc_requirement *group = &reading->requirements[index];
-    struct fc_buf query = {0};
+    struct fc_buf query = {};
     const size_t count = fc_requirements_write(reading, index, &query);
     struct fc_span typed = fc_phrases_text(reading, group->first, group[count - 1].last);
     if (count == 1 && is_unapplied_wish(reading, group->first))
@@ -341,7 +341,7 @@ static int place_in_query(struct fc_span part)
 
 static void join_parts(struct fc_reading *reading, struct fc_sentence *sentence)
 {
-    struct fc_buf query = {0};
+    struct fc_buf query = {};
     for (int place = 0; place <= 2; place++) {
         for (size_t i = 0; i < sentence->part_count; i++) {
             const struct fc_span part = fc_span_str(sentence->parts[i].query);
@@ -393,7 +393,7 @@ static bool has_open_quotation(const struct fc_reading *reading)
 
 static bool read_sentence(struct fc_reading *reading, struct fc_sentence *sentence)
 {
-    struct given given = {0};
+    struct given given = {};
     fc_phrases_read(reading);
     if (!may_be_about_services(reading) || has_open_quotation(reading))
         return false;
@@ -428,7 +428,7 @@ static bool read_sentence(struct fc_reading *reading, struct fc_sentence *senten
 
 enum fc_err fc_interpret(const struct fc_sentence_request *request, struct fc_sentence *out)
 {
-    *out = (struct fc_sentence){0};
+    *out = (struct fc_sentence){};
     if (request->text.len > FC_SENTENCE_BYTES_MAX || !fc_utf8_valid(request->text) ||
         (request->text.len > 0 && memchr(request->text.data, '\0', request->text.len)))
         return FC_OK;
@@ -454,7 +454,7 @@ void fc_sentence_finish(struct fc_sentence *sentence)
         free(sentence->parts[i].other);
     }
     free(sentence->query);
-    *sentence = (struct fc_sentence){0};
+    *sentence = (struct fc_sentence){};
 }
 
 bool fc_sentence_has(const struct fc_sentence *sentence, enum fc_sentence_part_kind kind)

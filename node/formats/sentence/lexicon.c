@@ -123,7 +123,7 @@ static void add_phrases(struct entry entry, const char *words)
 static void add_row(int language, const char *meaning, const char *words)
 {
 #define ROLE_NAME(id, name) name,
-    static const char *const names[] = {FC_ROLE_TABLE(ROLE_NAME) NULL};
+    static const char *const names[] = {FC_ROLE_TABLE(ROLE_NAME) nullptr};
 #undef ROLE_NAME
     const size_t len = strcspn(meaning, " ");
     const int role = fc_span_index(fc_span(meaning, len), names);
@@ -214,17 +214,17 @@ static const char *match_token(const struct entry *entry, const char *phrase,
     while (token->text[len] && token->text[len] == phrase[len])
         len++;
     if (len == 0)
-        return NULL;
+        return nullptr;
     match->closeness += 2 * len;
     if (phrase[len] == '*' && token->kind == FC_TOKEN_WORD) {
         match->ending = fc_utf8_length(fc_span_str(token->text + len));
         if (match->ending > entry->ending_max)
-            return NULL;
+            return nullptr;
         return phrase + len + 1;
     }
     const bool is_whole = token->kind == FC_TOKEN_SIGN || is_boundary(phrase[len - 1], phrase[len]);
     if (token->text[len] || !is_whole)
-        return NULL;
+        return nullptr;
     return phrase + len;
 }
 

@@ -39,7 +39,7 @@ enum fc_role {
 
 /* A set of roles has a bit for each. */
 #define FC_ROLE(id) (UINT64_C(1) << FC_ROLE_##id)
-_Static_assert(FC_ROLES <= 64, "a set of roles is a uint64_t");
+static_assert(FC_ROLES <= 64, "a set of roles is a uint64_t");
 
 enum { FC_LANGUAGE_COMMON = FC_HEADING_LANGUAGES }; /* other languages have their sheet's index */
 

@@ -11,14 +11,14 @@
 
 void fc_sentence_found_add(struct fc_sentence_found *found, const struct fc_query_hit *hit)
 {
-    struct fc_json_value *machine = NULL;
+    struct fc_json_value *machine = nullptr;
     if (hit->partial || found->hit_count == FC_SENTENCE_LOOKUP_HITS)
         return;
     struct fc_sentence_hit *added = &found->hits[found->hit_count++];
     (void)snprintf(added->provider, sizeof added->provider, "%.*s",
                    (int)fc_utf8_fit(hit->provider, sizeof added->provider - 1),
                    (const char *)hit->provider.data);
-    if (hit->machine.len == 0 || fc_json_parse(hit->machine, &machine, NULL) != FC_OK)
+    if (hit->machine.len == 0 || fc_json_parse(hit->machine, &machine, nullptr) != FC_OK)
         return;
     const struct fc_json_value *attributes = fc_json_get(machine, "attributes");
     added->vcpu = fc_json_as_real(fc_json_get(attributes, "vcpu"));
@@ -30,7 +30,7 @@ void fc_sentence_found_add(struct fc_sentence_found *found, const struct fc_quer
 struct fc_sentence_found fc_look_up(struct fc_reading *reading, uint32_t limit, const char *format,
                                     ...)
 {
-    struct fc_sentence_found found = {0};
+    struct fc_sentence_found found = {};
     char query[FC_QUERY_TYPED_BYTES_MAX];
     va_list arguments;
     va_start(arguments, format);

@@ -47,7 +47,7 @@ static bool is_evidence(const struct fc_lexicon_match *match, int readers_langua
  * by itself, and then the reader's. */
 static void choose_language(struct fc_reading *reading)
 {
-    struct coverage alone[FC_HEADING_LANGUAGES] = {0}, with_english[FC_HEADING_LANGUAGES] = {0};
+    struct coverage alone[FC_HEADING_LANGUAGES] = {}, with_english[FC_HEADING_LANGUAGES] = {};
     struct fc_lexicon_matches matches;
     const int english_index = english();
     int readers_language = fc_heading_language(reading->request->language);
@@ -108,11 +108,11 @@ static void add_role(struct fc_phrase *phrase, enum fc_role role, const char *va
         phrase->values[role] = value;
     phrase->roles |= UINT64_C(1) << role;
     if (role == FC_ROLE_NUMBER) {
-        phrase->number = (double)strtoul(value, NULL, 10);
+        phrase->number = (double)strtoul(value, nullptr, 10);
         phrase->is_spelled = true;
     }
     if (role == FC_ROLE_TOWN)
-        phrase->town = fc_town_find(fc_span_str(value), NULL);
+        phrase->town = fc_town_find(fc_span_str(value), nullptr);
 }
 
 /* Gives the phrase the roles of the matches that fit best, and returns one of those. Its `tokens`
@@ -124,7 +124,7 @@ static struct fc_lexicon_match take_best(const struct fc_reading *reading,
                                          struct fc_phrase *phrase)
 {
     const int preferred = reading->prefers_english ? english() : reading->language;
-    struct fc_lexicon_match best = {0};
+    struct fc_lexicon_match best = {};
     bool has_preferred = false;
     for (size_t i = 0; i < matches->count; i++)
         if (is_usable(reading, token, &matches->items[i]) && fits_better(&matches->items[i], &best))
@@ -230,7 +230,7 @@ static struct fc_span tokens_text(const struct fc_reading *reading, size_t first
 
 static uint64_t roles_at(const struct fc_reading *reading, size_t token)
 {
-    struct fc_phrase phrase = {0};
+    struct fc_phrase phrase = {};
     if (token < reading->tokens.count)
         (void)read_listed(reading, token, &phrase);
     return phrase.roles;
@@ -287,7 +287,7 @@ static size_t code_length(const struct fc_reading *reading, size_t first,
 {
     enum { LONGEST = 7 };
     size_t found = 0;
-    *code = NULL;
+    *code = nullptr;
     for (size_t count = 1; count <= LONGEST && first + count <= reading->tokens.count; count++) {
         const struct fc_token *last = &reading->tokens.items[first + count - 1];
         if (last->kind == FC_TOKEN_SYNTAX || (count > 1 && last->starts_clause))

@@ -73,12 +73,12 @@ static struct fc_town find_inflected_town(const char *word)
             (void)snprintf(name, sizeof name, "%.*s%s", len - cut, word, endings[i]);
             if (!fc_utf8_valid(fc_span_str(name)))
                 continue;
-            const struct fc_town town = fc_town_find(fc_span_str(name), NULL);
+            const struct fc_town town = fc_town_find(fc_span_str(name), nullptr);
             if (town.country && town.people >= PEOPLE_MIN && is_european(town.country))
                 return town;
         }
     }
-    return (struct fc_town){0};
+    return (struct fc_town){};
 }
 
 /* Thousands of towns are named like ordinary words, so without a preposition only a large European
@@ -118,7 +118,7 @@ static void find_name(struct fc_reading *reading, size_t first)
             fc_phrases_join(reading, first, last, FC_ROLE_COUNTRY, country);
             return;
         }
-        const struct fc_town town = fc_town_find(name, NULL);
+        const struct fc_town town = fc_town_find(name, nullptr);
         if (is_likely_town(town, name, has_cue)) {
             set_town(reading, first, last, town);
             return;
@@ -293,7 +293,7 @@ static void write_towns(const struct fc_reading *reading, const struct place_lis
 {
     for (size_t i = 0; i < list->town_count; i++) {
         const struct fc_town *town = &reading->phrases[list->towns[i]].town;
-        const struct fc_town largest = fc_town_find(town->name, NULL);
+        const struct fc_town largest = fc_town_find(town->name, nullptr);
         /* The country keeps the parser from choosing another town of that name, and from asking. */
         const bool needs_country = largest.is_ambiguous;
         const bool needs_quotes = needs_country || !fc_span_is_made_of(town->name, FC_ASCII_ALNUM);
@@ -310,7 +310,7 @@ static void write_towns(const struct fc_reading *reading, const struct place_lis
 static void require_towns(struct fc_reading *reading, const struct place_list *list,
                           double radius_km)
 {
-    struct fc_buf towns = {0};
+    struct fc_buf towns = {};
     write_towns(reading, list, radius_km, &towns);
     if (towns.failed)
         reading->err = FC_E_NOMEM;

@@ -64,7 +64,7 @@ struct fc_requirement *fc_requirement_on(struct fc_reading *reading, const char 
             strcmp(requirement->field, field) == 0)
             return requirement;
     }
-    return NULL;
+    return nullptr;
 }
 
 void fc_requirement_offer(struct fc_requirement *requirement)
@@ -78,7 +78,7 @@ void fc_requirement_offer(struct fc_requirement *requirement)
 
 bool fc_requirement_is_size(const struct fc_requirement *requirement)
 {
-    static const char *const fields[] = {"vcpu", "ram", "gpus", "gpu", "gpu-memory", NULL};
+    static const char *const fields[] = {"vcpu", "ram", "gpus", "gpu", "gpu-memory", nullptr};
     return requirement->kind == FC_PART_REQUIREMENT && !requirement->is_negated &&
            fc_is_one_of(requirement->field, fields);
 }
@@ -130,7 +130,7 @@ static bool is_wanted(const struct fc_requirement *requirement)
 static bool has_one_value(const char *field)
 {
     static const char *const fields[] = {"arch",     "gpu",  "os",       "cpu-maker", "disk-type",
-                                         "category", "name", "provider", "",          NULL};
+                                         "category", "name", "provider", "",          nullptr};
     return fc_is_one_of(field, fields);
 }
 
@@ -207,8 +207,9 @@ void fc_requirements_combine(struct fc_reading *reading)
 
 static bool takes_list(const char *field)
 {
-    static const char *const fields[] = {
-        "arch", "gpu", "os", "cpu-maker", "disk-type", "category", "certified", "attested", NULL};
+    static const char *const fields[] = {"arch",      "gpu",       "os",
+                                         "cpu-maker", "disk-type", "category",
+                                         "certified", "attested",  nullptr};
     return fc_is_one_of(field, fields);
 }
 

@@ -24,7 +24,7 @@ static size_t operand_length(struct fc_span text)
 {
     size_t len = 0;
     while (len < text.len && fc_blank_at(text, len) == 0) {
-        const uint8_t *closing = NULL;
+        const uint8_t *closing = nullptr;
         if (text.data[len] == '"')
             closing = memchr(text.data + len + 1, '"', text.len - len - 1);
         if (closing)
@@ -36,7 +36,7 @@ static size_t operand_length(struct fc_span text)
 
 static bool is_filter(struct fc_span operand)
 {
-    static const char *const options[] = {"sort", "currency", "unstated", "match", NULL};
+    static const char *const options[] = {"sort", "currency", "unstated", "match", nullptr};
     enum fc_query_field field;
     struct fc_span value = operand;
     const struct fc_span name = fc_span_take(&value, ':');
@@ -53,7 +53,7 @@ static bool is_syntax(struct fc_span operand)
     if (operand.len < 2)
         return false;
     if (operand.data[0] == '"')
-        return memchr(operand.data + 1, '"', operand.len - 1) != NULL;
+        return memchr(operand.data + 1, '"', operand.len - 1) != nullptr;
     if (operand.data[0] == '-')
         return !fc_ascii_digit(operand.data[1]) && !fc_span_has_at(operand, 1, "€");
     return fc_span_ends(operand, "*") || fc_span_ends(operand, "~") ||
@@ -243,7 +243,7 @@ static bool follows_full_stop(const struct fc_token *previous, const struct fc_t
 
 bool fc_tokens_read(struct fc_span text, struct fc_tokens *out)
 {
-    const struct fc_token *previous = NULL;
+    const struct fc_token *previous = nullptr;
     struct fc_token token = {.starts_clause = true};
     out->count = 0;
     while (token.at < text.len) {

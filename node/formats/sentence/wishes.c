@@ -38,7 +38,7 @@ static bool is_specific(const char *category)
 {
     static const char *const categories[] = {"object-storage", "block-storage",   "file-storage",
                                              "database",       "kubernetes",      "bare-metal",
-                                             "load-balancer",  "virtual-machine", NULL};
+                                             "load-balancer",  "virtual-machine", nullptr};
     return fc_is_one_of(category, categories);
 }
 

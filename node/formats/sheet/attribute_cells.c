@@ -17,7 +17,7 @@ static const char *shown_text(struct fc_sheet_model *model, enum fc_attribute at
                               const char *text, const char *unit)
 {
     char digits[FC_ATTRIBUTE_TEXT_BYTES];
-    struct fc_buf shown = {0};
+    struct fc_buf shown = {};
     const struct fc_attribute_value value =
         fc_attribute_read(attribute, fc_span_str(text), fc_span_str(unit));
     if (value.is_known)
@@ -53,7 +53,7 @@ static const char *with_decimal_point(struct fc_sheet_reading *reading, enum fc_
         /* These attributes have no values in the thousands. */
         if (definition->unit != FC_UNIT_PERCENT && !definition->lower_is_better)
             return fc_sheet_parse_date_or_number(reading, cell, FC_COL_ATTRIBUTE, text);
-        has_comma = strchr(values[1], '.') != NULL;
+        has_comma = strchr(values[1], '.') != nullptr;
     }
     return fc_sheet_copy_text(&reading->model, fc_span_str(values[has_comma]));
 }
@@ -83,7 +83,7 @@ static const char *meaning_of_none(enum fc_attribute attribute, const char *text
                              attribute == FC_ATTRIBUTE_TRAFFIC;
     if ((!may_be_zero && attribute != FC_ATTRIBUTE_GPU) ||
         !fc_service_word_is(fc_span_str(text), "none"))
-        return NULL;
+        return nullptr;
     return may_be_zero ? "0" : "";
 }
 
@@ -103,7 +103,7 @@ static const char *read_cell(struct fc_sheet_reading *reading, enum fc_attribute
     if (!number)
         return "";
     const char *format = fc_sheet_format_unit_of(cell), *unit = format[0] ? format : note;
-    struct fc_buf remarked = {0};
+    struct fc_buf remarked = {};
     if (is_unit && fc_attribute_read(attribute, fc_span_str(number), fc_span_str(unit)).is_known)
         return shown_text(model, attribute, number, unit);
     fc_buf_format(&remarked, "%s%s%s", text, format[0] ? " " : "", format);
@@ -112,7 +112,7 @@ static const char *read_cell(struct fc_sheet_reading *reading, enum fc_attribute
     const char *kept = fc_sheet_adopt_buf(model, &remarked);
     if (strcmp(kept, fc_sheet_render_attribute(model, attribute)) == 0)
         return kept;
-    struct fc_buf advice = {0};
+    struct fc_buf advice = {};
     advise(attribute, &advice);
     fc_sheet_report(reading, cell, "unclear_value", true,
                     "\"%.60s\" is not understood as %s, and is kept as text: write %s", kept,
@@ -125,7 +125,7 @@ static void add_value(struct fc_sheet_model *model, enum fc_attribute attribute,
     const bool is_number =
         fc_attributes[attribute].type == FC_ATTRIBUTE_QUANTITY &&
         fc_attribute_read(attribute, fc_span_str(text), fc_span_str("")).is_known;
-    struct fc_sheet_node *node = fc_sheet_node(model, NULL, FC_SERVICE_SCHEMA "PropertyValue");
+    struct fc_sheet_node *node = fc_sheet_node(model, nullptr, FC_SERVICE_SCHEMA "PropertyValue");
     fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "propertyID", fc_attributes[attribute].name);
     fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "value",
                            fc_sheet_literal(text, is_number ? FC_XSD "decimal" : "", ""));

@@ -29,7 +29,7 @@ enum fc_sheet_kind fc_sheet_kind_of(const struct fc_sheet_node *subject)
 
 static const char *normalised(struct fc_sheet_model *model, struct fc_span text)
 {
-    struct fc_buf normal = {0};
+    struct fc_buf normal = {};
     fc_cell_normalise(text, &normal);
     return fc_sheet_adopt_buf(model, &normal);
 }
@@ -40,15 +40,15 @@ static const char *listed_name(const struct fc_sheet_field *field, const char *t
     struct fc_span span = fc_span_str(text);
     if (field->type == FC_VALUE_CODE) {
         const struct fc_code *code = fc_code_find(field->codes, span);
-        return code ? code->name : NULL;
+        return code ? code->name : nullptr;
     }
     if (field->type == FC_VALUE_THEME && fc_span_begins(span, fc_span_str(FC_SHEET_THEMES))) {
         const char *code = fc_theme_find(fc_span_str(text + strlen(FC_SHEET_THEMES)));
-        return code ? fc_theme_english(fc_span_str(code)) : NULL;
+        return code ? fc_theme_english(fc_span_str(code)) : nullptr;
     }
     if (field->type == FC_VALUE_PLACE && fc_span_begins(span, fc_span_str(FC_SHEET_COUNTRIES)))
         return fc_country_find(fc_span_str(text + strlen(FC_SHEET_COUNTRIES)));
-    return NULL;
+    return nullptr;
 }
 
 const char *fc_sheet_render_value(struct fc_sheet_model *model, enum fc_sheet_field_id id,
@@ -68,7 +68,7 @@ const char *fc_sheet_render_value(struct fc_sheet_model *model, enum fc_sheet_fi
      * one in their code list, or else the node's label. */
     const bool is_named_node = value->node && field->type >= FC_VALUE_AGENT;
     const struct fc_sheet_statement *label =
-        !name && is_named_node ? fc_sheet_label(value->node) : NULL;
+        !name && is_named_node ? fc_sheet_label(value->node) : nullptr;
     if (label && label->text[0]) {
         text = label->text;
         name = listed_name(field, text);
@@ -108,7 +108,7 @@ struct fc_sheet_items fc_sheet_items(enum fc_sheet_field_id id, const char *text
         (field->type == FC_VALUE_THEME && fc_theme_find(fc_span_str(text))) ||
         (field->type == FC_VALUE_PLACE && fc_country_find_by_name(fc_span_str(text)));
     if (!field->list)
-        items.separators = NULL;
+        items.separators = nullptr;
     else if (items.urls)
         items.separators = ";|\n, ";
     else if (!commas_are_literal && !strpbrk(text, items.separators))
@@ -135,7 +135,7 @@ static bool is_separator(const struct fc_sheet_items *items, const char *at)
  * if the quotation does not span the whole item. */
 static const char *next_quoted(struct fc_sheet_model *model, struct fc_sheet_items *items)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     const char *at = items->at + 1;
     while (*at && (*at != '"' || at[1] == '"')) {
         fc_buf_append(&text, at, 1);
@@ -143,7 +143,7 @@ static const char *next_quoted(struct fc_sheet_model *model, struct fc_sheet_ite
     }
     if (!*at || (at[1] && !strchr(items->separators, at[1]))) {
         fc_buf_finish(&text);
-        return NULL;
+        return nullptr;
     }
     at++; /* the closing quotation mark */
     items->at = *at ? at + 1 : at;
@@ -172,10 +172,10 @@ const char *fc_sheet_next_item(struct fc_sheet_model *model, struct fc_sheet_ite
     if (!items->separators) {
         const char *item = items->at;
         items->at = "";
-        return item[0] ? item : NULL;
+        return item[0] ? item : nullptr;
     }
     while (*items->at) {
-        const char *item = NULL;
+        const char *item = nullptr;
         items->at += strspn(items->at, " ");
         if (*items->at == '"')
             item = next_quoted(model, items);
@@ -184,7 +184,7 @@ const char *fc_sheet_next_item(struct fc_sheet_model *model, struct fc_sheet_ite
         if (item[0])
             return item;
     }
-    return NULL;
+    return nullptr;
 }
 
 void fc_sheet_append_item(struct fc_sheet_model *model, enum fc_sheet_field_id field,
@@ -212,7 +212,7 @@ const char *fc_sheet_render_cell(struct fc_sheet_model *model, const struct fc_s
                                  enum fc_sheet_field_id id, const char *language)
 {
     const struct fc_sheet_field *field = &fc_sheet_fields[id];
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     if (!node)
         return "";
     /* A plan that needs more than the four columns is shown whole under "Price". */
@@ -256,7 +256,7 @@ static void add_cell(struct renderer *renderer, enum fc_sheet_field_id field, co
     struct fc_sheet_text *cell = fc_sheet_alloc(renderer->model, sizeof *cell);
     if (!cell)
         return;
-    *cell = (struct fc_sheet_text){NULL, field, language, text, renderer->row};
+    *cell = (struct fc_sheet_text){nullptr, field, language, text, renderer->row};
     *renderer->tail = cell;
     renderer->tail = &cell->next;
     if (text[0])
@@ -273,7 +273,7 @@ static void render_field(struct renderer *renderer, const struct fc_sheet_node *
 {
     const struct fc_sheet_field *field = &fc_sheet_fields[id];
     const struct fc_sheet_statement *link =
-        field->via ? fc_sheet_first_link(node, field->via) : NULL;
+        field->via ? fc_sheet_first_link(node, field->via) : nullptr;
     if (field->via && !link)
         return;
     if (field->via == fc_sheet_fields[FC_COL_PRICE].via)
@@ -309,7 +309,7 @@ static const struct fc_sheet_text *render_entry(struct fc_sheet_model *model,
                                                 const struct fc_sheet_statement *plan)
 {
     static const char *const kinds[] = {"Dataset", "API", "Service"}; /* by enum fc_sheet_kind */
-    const struct fc_sheet_text *cells = NULL;
+    const struct fc_sheet_text *cells = nullptr;
     struct renderer renderer = {model, &cells, 0, 0, plan};
     const enum fc_sheet_kind kind = fc_sheet_kind_of(model->subject);
     struct fc_sheet_statement *file = fc_sheet_first_link(model->subject, &fc_sheet_distribution);
@@ -348,7 +348,7 @@ static const struct fc_sheet_text *render_entry(struct fc_sheet_model *model,
     if (renderer.row == 0)
         add_cell(&renderer, FC_COL_LICENCE, "", licence);
     /* Rows may be applied to the model next, and they never remove a marked plan. */
-    mark_price_column(model, NULL);
+    mark_price_column(model, nullptr);
     return cells;
 }
 

@@ -38,7 +38,7 @@ static bool names_value_type(enum fc_sheet_value_type type, struct fc_span text)
 /* Moves the first currency in "in EUR per month" to the note, with the preposition before it. */
 static void take_currency(char *text, struct fc_sheet_note *note)
 {
-    static const char *const prepositions[] = {"in ", "en ", "em ", "i ", "w ", "v ", NULL};
+    static const char *const prepositions[] = {"in ", "en ", "em ", "i ", "w ", "v ", nullptr};
     for (size_t at = 0, len; text[at] && !note->currency[0]; at += len + (text[at + len] != '\0')) {
         len = strcspn(text + at, " /");
         if (len == 0 || !fc_local_parse_currency(fc_span(text + at, len), note->currency))
@@ -81,12 +81,12 @@ static bool read_plan_condition(struct fc_span part, struct fc_sheet_note *note)
         !fc_price_word_is(fc_span_take(&part, ' '), "in"))
         return false;
     note->country = fc_sheet_find_country(part);
-    return note->country != NULL;
+    return note->country != nullptr;
 }
 
 struct fc_sheet_note fc_sheet_note_read(enum fc_sheet_field_id field, struct fc_span text)
 {
-    struct fc_sheet_note note = {0};
+    struct fc_sheet_note note = {};
     while (text.len > 0) {
         size_t len = 0;
         while (len < text.len && !strchr(",;()[]\n", text.data[len]))
@@ -118,7 +118,7 @@ static struct fc_span final_country(struct fc_span name)
         return fc_span_str("");
     const struct fc_span code = fc_span_from(name, name.len - 2);
     const char *country =
-        fc_span_is_made_of(code, FC_ASCII_UPPER) ? fc_sheet_find_country(code) : NULL;
+        fc_span_is_made_of(code, FC_ASCII_UPPER) ? fc_sheet_find_country(code) : nullptr;
     return country && strcmp(country, "EU") != 0 && !is_language(code) ? code : fc_span_str("");
 }
 
@@ -126,7 +126,7 @@ struct fc_sheet_note fc_sheet_note_of_heading(const char *heading, const struct 
 {
     struct fc_span text = fc_span_str(heading);
     if (!fc_sheet_makes_promise(meaning->field))
-        return (struct fc_sheet_note){0};
+        return (struct fc_sheet_note){};
     /* A final star marks a required column. */
     while (text.len > 0 && strchr(" *:", text.data[text.len - 1]))
         text.len--;

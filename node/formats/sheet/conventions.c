@@ -81,7 +81,7 @@ const char *fc_sheet_normalise_item(enum fc_sheet_field_id field,
     uint64_t time_ms;
     if (time_part && fc_time_read(value, &time_ms) && !strpbrk(time_part, "Z+-")) {
         fc_time_text((int64_t)(time_ms + 500) / 1000, out);
-        const bool is_midnight = strstr(out, "T00:00:00") != NULL;
+        const bool is_midnight = strstr(out, "T00:00:00") != nullptr;
         out[is_midnight ? strlen("2026-03-01") : strlen("2026-03-01T12:00:00")] = '\0';
     } else {
         memcpy(out, value, strlen(value) + 1);
@@ -172,5 +172,5 @@ const char *fc_sheet_parse_date_or_number(struct fc_sheet_reading *reading,
     else
         return fc_sheet_copy_text(
             &reading->model, fc_span_str(valid == FC_SECOND_CONVENTION ? values[1] : values[0]));
-    return NULL;
+    return nullptr;
 }

@@ -9,7 +9,7 @@
 
 enum { COUNT_DIGITS = 4, PHRASE_BYTES = 96 };
 
-static const char *const periods[] = {"day", "week", "month", "year", NULL};
+static const char *const periods[] = {"day", "week", "month", "year", nullptr};
 static const char designators[] = "DWMY";
 
 static void write_duration(unsigned long count, int period, char out[FC_LOCAL_BYTES])
@@ -72,7 +72,7 @@ bool fc_sheet_duration_from_iso(const char *iso, char out[FC_LOCAL_BYTES])
     if (digits == 0 || digits > COUNT_DIGITS || strlen(iso) != digits + 2)
         return false;
     const char *designator = strchr(designators, iso[digits + 1]);
-    const unsigned long count = strtoul(iso + 1, NULL, 10);
+    const unsigned long count = strtoul(iso + 1, nullptr, 10);
     if (!designator || count == 0)
         return false;
     write_duration(count, (int)(designator - designators), out);

@@ -21,8 +21,8 @@ static const struct {
 #include "headings.inc"
 };
 
-_Static_assert(sizeof headings / sizeof headings[0] == FC_HEADING_LANGUAGES * FC_COLS,
-               "headings.txt must list every field in every language");
+static_assert(sizeof headings / sizeof headings[0] == FC_HEADING_LANGUAGES * FC_COLS,
+              "headings.txt must list every field in every language");
 
 /* The same for attributes, whose names are in the place of the field's. */
 static const struct {
@@ -32,8 +32,8 @@ static const struct {
 };
 
 enum { ATTRIBUTE_HEADINGS = sizeof attribute_headings / sizeof attribute_headings[0] };
-_Static_assert(ATTRIBUTE_HEADINGS == FC_HEADING_LANGUAGES * FC_ATTRIBUTES,
-               "attribute_headings.txt must list every attribute in every language");
+static_assert(ATTRIBUTE_HEADINGS == FC_HEADING_LANGUAGES * FC_ATTRIBUTES,
+              "attribute_headings.txt must list every attribute in every language");
 
 static const char *first_name(size_t language, size_t field)
 {
@@ -183,7 +183,7 @@ static bool find_name_without_fillers(struct fc_span name, struct fc_heading *he
 static bool is_plain_tag(const char *tag)
 {
     const struct fc_code *code =
-        strcspn(tag, "-") == 2 ? fc_code_find(FC_CODES_LANGUAGE, fc_span(tag, 2)) : NULL;
+        strcspn(tag, "-") == 2 ? fc_code_find(FC_CODES_LANGUAGE, fc_span(tag, 2)) : nullptr;
     return code && fc_rdf_language_ok(fc_span_str(tag));
 }
 
@@ -261,7 +261,7 @@ static bool find_with_note(const char *text, struct fc_heading *heading)
 /* Returns the period that a word such as "Monthly", or the "Monats" of "Monatspreis", names. */
 static const char *period_of_prefix(struct fc_span word)
 {
-    static const char *const periods[] = {"hour", "day", "month", "year", NULL};
+    static const char *const periods[] = {"hour", "day", "month", "year", nullptr};
     static const char *const joints[] = {"", "s", "es"};
     char unit[FC_LOCAL_BYTES];
     for (size_t i = 0; i < sizeof joints / sizeof joints[0]; i++) {
@@ -269,9 +269,9 @@ static const char *period_of_prefix(struct fc_span word)
             !fc_sheet_normalise_unit(fc_span(word.data, word.len - strlen(joints[i])), unit))
             continue;
         const int at = fc_span_index(fc_span_str(unit), periods);
-        return at >= 0 ? periods[at] : NULL;
+        return at >= 0 ? periods[at] : nullptr;
     }
-    return NULL;
+    return nullptr;
 }
 
 static bool find_with_period(const char *text, struct fc_heading *heading)

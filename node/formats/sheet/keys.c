@@ -117,7 +117,7 @@ static const char *next_cell_text(struct fc_sheet_reading *reading, size_t row,
         if (columns[cell->column].is_imported && columns[cell->column].meaning.field == field)
             return fc_workbook_text(book, cell->text);
     }
-    return NULL;
+    return nullptr;
 }
 
 static const char *first_cell_text(struct fc_sheet_reading *reading, size_t row,
@@ -153,7 +153,7 @@ static bool entry_exists(struct grouping *grouping, const char *key)
     const struct fc_sheet_sink *sink = grouping->reading->sink;
     if (!sink->get_published)
         return false;
-    enum fc_err err = sink->get_published(sink->ctx, key, NULL);
+    enum fc_err err = sink->get_published(sink->ctx, key, nullptr);
     if (err != FC_OK && err != FC_E_MISSING && err != FC_E_WITHHELD)
         grouping->err = err;
     return err == FC_OK || err == FC_E_WITHHELD;
@@ -172,7 +172,7 @@ static const char *key_of_id(struct grouping *grouping, const char *id)
 const char *fc_sheet_key_of_id(struct fc_sheet_reading *reading, const char *id)
 {
     struct grouping grouping = {.reading = reading, .base = base_of(reading)};
-    struct fc_buf key = {0};
+    struct fc_buf key = {};
     fc_buf_text(&key, key_of_id(&grouping, id));
     if (reading->model.err == FC_OK)
         reading->model.err = grouping.err;
@@ -190,7 +190,7 @@ static const char *id_of_row(struct fc_sheet_reading *reading, size_t row)
 {
     const struct fc_sheet_layout *layout = fc_sheet_layout_of(reading, row);
     if (!layout->columns || row <= layout->heading_row || reading->book.rows[row].is_total)
-        return NULL;
+        return nullptr;
     return first_cell_text(reading, row, FC_COL_ID);
 }
 
@@ -238,7 +238,7 @@ static enum fc_err add_entry_candidates(void *arg, const char *key, struct fc_sp
     if (map_get(grouping, "named", key))
         return FC_OK;
     struct candidate candidate = {.key = store_key(grouping, key)};
-    if (!fc_local_parse_number(id_of_key(grouping, key), &candidate.number, NULL))
+    if (!fc_local_parse_number(id_of_key(grouping, key), &candidate.number, nullptr))
         candidate.number = -1;
 
     fc_sheet_model_load(model, key, &document);
@@ -343,7 +343,7 @@ static uint32_t original_key(struct grouping *grouping, size_t row, const char *
 {
     struct fc_sheet_reading *reading = grouping->reading;
     const uint32_t *found =
-        grouping->candidate_count > 0 ? map_get(grouping, "reformatted", id) : NULL;
+        grouping->candidate_count > 0 ? map_get(grouping, "reformatted", id) : nullptr;
     if (!found)
         return 0;
     if (*found != AMBIGUOUS)
@@ -418,7 +418,7 @@ static bool is_named_like_total(struct fc_sheet_reading *reading, size_t row, co
         return true;
     if (id && !fc_sheet_place_of_field(reading, row, FC_COL_TITLE).column)
         return sink->get_published &&
-               sink->get_published(sink->ctx, fc_sheet_key_of_id(reading, id), NULL) == FC_OK;
+               sink->get_published(sink->ctx, fc_sheet_key_of_id(reading, id), nullptr) == FC_OK;
     return first_cell_text(reading, row, FC_COL_DESCRIPTION) &&
            !fc_sheet_place_of_field(reading, row, FC_COL_ID).column &&
            !fc_sheet_layout_of(reading, row)->is_of_machines;
@@ -471,7 +471,7 @@ static enum row_type type_of_row(struct fc_sheet_reading *reading, size_t row)
 static const char *name_with_site(struct fc_sheet_model *model, const char *title, const char *site)
 {
     const char *known = fc_sheet_site_of_location(model, site);
-    struct fc_buf name = {0};
+    struct fc_buf name = {};
     fc_buf_format(&name, "%s\n%s", title, known ? known : site);
     return fc_sheet_adopt_buf(model, &name);
 }
@@ -515,9 +515,9 @@ static uint32_t add_row(struct grouping *grouping, size_t row, enum row_type typ
     struct fc_sheet_reading *reading = grouping->reading;
     const char *id = first_cell_text(reading, row, FC_COL_ID),
                *title = first_cell_text(reading, row, FC_COL_TITLE);
-    const char *name = id ? NULL : name_of_row(reading, row);
+    const char *name = id ? nullptr : name_of_row(reading, row);
     const uint32_t original = id ? original_key(grouping, row, id, previous) : 0;
-    const char *key = NULL;
+    const char *key = nullptr;
     if (original)
         key = stored_key(grouping, original);
     else if (id)
@@ -526,7 +526,7 @@ static uint32_t add_row(struct grouping *grouping, size_t row, enum row_type typ
     /* A row with an ID joins the group with that key. One without continues the group above if it
      * is only a further file or repeats the title. Otherwise it joins an earlier group that has its
      * title and no ID. */
-    const uint32_t *existing_group = NULL;
+    const uint32_t *existing_group = nullptr;
     if (key)
         existing_group = map_get(grouping, "key", key);
     else if (type == ROW_CONTINUATION ||
@@ -655,10 +655,10 @@ static const char *name_with_sites_of(struct fc_sheet_reading *reading, uint32_t
 {
     const struct fc_sheet_group *group = &reading->groups[group_index];
     if (group->key)
-        return NULL;
+        return nullptr;
     const char *name = name_of_row(reading, group->first);
     if (name == first_cell_text(reading, group->first, FC_COL_TITLE))
-        return NULL;
+        return nullptr;
     return name;
 }
 
@@ -786,7 +786,7 @@ enum fc_err fc_sheet_group_rows(struct fc_sheet_reading *reading)
                 report_ignored(reading, row);
                 continue;
             }
-            group = add_row(&grouping, row, type, has_previous ? &group : NULL);
+            group = add_row(&grouping, row, type, has_previous ? &group : nullptr);
             has_previous = true;
         }
     }

@@ -8,16 +8,16 @@ const char *fc_sheet_site_of_location(struct fc_sheet_model *model, const char *
 {
     struct fc_sheet_site site = fc_sheet_read_site(fc_span_str(text));
     if (!site.country) {
-        const struct fc_town town = fc_town_find(fc_span_str(text), NULL);
+        const struct fc_town town = fc_town_find(fc_span_str(text), nullptr);
         if (!town.country || town.is_ambiguous)
-            return NULL;
+            return nullptr;
         site = (struct fc_sheet_site){town.country, fc_span_str(text)};
     }
     if (strcmp(site.country, "EU") == 0 || strcmp(site.country, "EEA") == 0)
-        return NULL;
+        return nullptr;
     if (site.town.len == 0)
         return site.country;
-    struct fc_buf name = {0};
+    struct fc_buf name = {};
     fc_buf_format(&name, "%.*s (%s)", (int)site.town.len, site.town.data,
                   fc_sheet_code_after_town(site.town, site.country));
     return fc_sheet_adopt_buf(model, &name);

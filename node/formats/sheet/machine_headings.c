@@ -49,7 +49,7 @@ static const char *meaning_of(struct fc_span name)
 /* Looks up a name without a suffix, among all headings. */
 static bool find_name(struct fc_span name, struct fc_heading *heading)
 {
-    static const char *const periods[] = {"hour", "month", "year", NULL};
+    static const char *const periods[] = {"hour", "month", "year", nullptr};
     if (fc_heading_find_name(name, heading))
         return true;
     const char *meaning = meaning_of(name);

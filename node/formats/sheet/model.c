@@ -43,7 +43,7 @@ void *fc_sheet_alloc(struct fc_sheet_model *model, size_t size)
     void *memory = fc_arena_alloc(&model->arena, size > 0 ? size : 1);
     if (!memory) {
         model->err = FC_E_NOMEM;
-        return NULL;
+        return nullptr;
     }
     return memset(memory, 0, size);
 }
@@ -126,7 +126,7 @@ const char *fc_sheet_predicate(const struct fc_sheet_node *node,
         const char *local = fc_iri_local(each->predicate);
         /* The aliases stand between spaces, so check that the match is a whole word. A local name
          * that is empty or starts with a space cannot be one. */
-        const char *found = local[0] > ' ' ? strstr(property->aliases, local) : NULL;
+        const char *found = local[0] > ' ' ? strstr(property->aliases, local) : nullptr;
         if (found && found[-1] == ' ' && found[strlen(local)] == ' ')
             return each->predicate;
     }
@@ -154,7 +154,7 @@ struct fc_sheet_statement *fc_sheet_label(const struct fc_sheet_node *node)
                                                    " name prefLabel label title legalName fn "};
     struct fc_sheet_statement *found =
         fc_sheet_find_statement(node->first, fc_sheet_predicate(node, &label));
-    return found && !found->node ? found : NULL;
+    return found && !found->node ? found : nullptr;
 }
 
 const char *fc_sheet_adopt_buf(struct fc_sheet_model *model, struct fc_buf *text)
@@ -171,7 +171,7 @@ const char *fc_sheet_adopt_buf(struct fc_sheet_model *model, struct fc_buf *text
  * `queue` and is linked through `queued`. */
 static void mark_reached(struct fc_sheet_model *model)
 {
-    struct fc_sheet_node *queue = NULL;
+    struct fc_sheet_node *queue = nullptr;
     for (struct fc_sheet_node *node = model->nodes; node; node = node->next) {
         node->reached = node == model->subject || node->detached;
         node->queued = queue;
@@ -203,11 +203,11 @@ static enum fc_err clear_or_create_graph(struct fc_rdf **rdf)
  * break. */
 static bool read_losslessly(struct fc_sheet_model *model, const char *key, struct fc_span document)
 {
-    struct fc_rdf_diagnostics diagnostics = {0};
-    struct fc_error error = {0};
+    struct fc_rdf_diagnostics diagnostics = {};
+    struct fc_error error = {};
     size_t count, named_count;
     enum fc_err err = fc_rdf_read_strictly(model->loaded, FC_RDF_JSON_LD, document,
-                                           &(struct fc_rdf_from){0}, &diagnostics, &error);
+                                           &(struct fc_rdf_from){}, &diagnostics, &error);
     fc_rdf_diagnostics_finish(&diagnostics);
     if (err == FC_E_NOMEM)
         model->err = err;
@@ -250,10 +250,10 @@ static void read_statements(struct fc_sheet_model *model, const char *key, struc
     const struct fc_dcat_entry entry = {.key = fc_span_str(key), .content = document};
     model->origin = FC_ORIGIN_READ_ONLY;
     fc_rdf_destroy(model->loaded);
-    model->loaded = NULL;
+    model->loaded = nullptr;
     if (model->err == FC_OK)
         model->err = clear_or_create_graph(&model->loaded);
-    if (model->err == FC_OK && fc_dcat_entry_describe(model->loaded, &entry, NULL) == FC_E_NOMEM)
+    if (model->err == FC_OK && fc_dcat_entry_describe(model->loaded, &entry, nullptr) == FC_E_NOMEM)
         model->err = FC_E_NOMEM;
 }
 
@@ -268,7 +268,7 @@ static struct fc_sheet_node *node_of(struct fc_sheet_model *model, struct fc_she
 {
     struct fc_rdf_term term = fc_rdf_term(model->loaded, id);
     if (!nodes[id])
-        nodes[id] = new_node(model, term.kind == FC_RDF_IRI ? string_of(term.text) : NULL);
+        nodes[id] = new_node(model, term.kind == FC_RDF_IRI ? string_of(term.text) : nullptr);
     return nodes[id];
 }
 
@@ -310,8 +310,8 @@ void fc_sheet_model_load(struct fc_sheet_model *model, const char *key,
                          const struct fc_span *document)
 {
     fc_arena_clear(&model->arena);
-    model->nodes = NULL;
-    model->main_plan = NULL;
+    model->nodes = nullptr;
+    model->main_plan = nullptr;
     model->node_count = 0;
     model->origin = FC_ORIGIN_SHEET;
     model->has_parts = document && fc_part_has(fc_span_str(key), *document);
@@ -358,7 +358,7 @@ static enum fc_err write_json(struct fc_sheet_model *model, struct fc_buf *out)
     fc_rdf_sort(model->written);
     const fc_rdf_id subject = fc_rdf_find_iri(model->written, model->subject->iri);
     enum fc_err err = FC_E_NOMEM;
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     if (json && model->origin == FC_ORIGIN_SHEET) {
         err = fc_rdf_json_compact(json, model->written, subject);
     } else if (json) {

@@ -86,7 +86,7 @@ static bool read_place(struct reader *reader, struct fc_span text)
 {
     const struct fc_sheet_site site = fc_sheet_read_site(text);
     struct fc_sheet_plan *plan = reader->plan;
-    struct fc_buf name = {0};
+    struct fc_buf name = {};
     if (!site.country || plan->place_count == FC_SHEET_PLACES_MAX)
         return false;
     if (site.town.len > 0)
@@ -196,5 +196,5 @@ const char *fc_sheet_possible_place(struct fc_sheet_model *model, const char *na
         if (fc_price_word_is(fc_span_take(&rest, ' '), "in") && rest.len > 0)
             return fc_sheet_copy_text(model, rest);
     }
-    return name && fc_sheet_names_place(fc_span_str(name)) ? name : NULL;
+    return name && fc_sheet_names_place(fc_span_str(name)) ? name : nullptr;
 }

@@ -17,7 +17,7 @@ static void append_condition(struct fc_buf *list, const char *keyword, const cha
 static const char *with_brackets(struct fc_sheet_model *model, const char *text,
                                  struct fc_buf *list)
 {
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     const char *conditions = fc_sheet_adopt_buf(model, list);
     fc_buf_text(&out, text);
     if (conditions[0])
@@ -29,7 +29,7 @@ static const char *price_text(struct fc_sheet_model *model, const struct fc_shee
                               const char *currency, bool is_first)
 {
     struct fc_sheet_conditions conditions = charge->conditions;
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     fc_buf_text(&text, charge->amount);
     if (charge->max_amount)
         fc_buf_format(&text, " – %s", charge->max_amount);
@@ -45,15 +45,15 @@ static const char *price_text(struct fc_sheet_model *model, const struct fc_shee
 static const char *charge_text(struct fc_sheet_model *model, const struct fc_sheet_charge *charge,
                                const char *currency, bool is_first)
 {
-    struct fc_buf text = {0}, list = {0};
+    struct fc_buf text = {}, list = {};
     if (charge->name)
         fc_buf_format(&text, "%s: ", charge->name);
     fc_buf_text(&text, price_text(model, charge, currency, is_first));
     append_condition(&list, "over ", charge->min_quantity, charge->quantity_unit);
     append_condition(&list, "up to ", charge->max_quantity, charge->quantity_unit);
-    append_condition(&list, "after ", charge->start, NULL);
-    append_condition(&list, charge->start ? "next " : "first ", charge->length, NULL);
-    append_condition(&list, "", fc_sheet_role_name(charge->role), NULL);
+    append_condition(&list, "after ", charge->start, nullptr);
+    append_condition(&list, charge->start ? "next " : "first ", charge->length, nullptr);
+    append_condition(&list, "", fc_sheet_role_name(charge->role), nullptr);
     return with_brackets(model, fc_sheet_adopt_buf(model, &text), &list);
 }
 
@@ -88,7 +88,7 @@ static void append_charges(struct fc_sheet_model *model, const struct fc_sheet_p
         shown[i] = (struct shown_charge){
             .text = charge_text(model, charge, plan->currency, i == 0),
             .rank = fc_sheet_role_is_due(charge->role) ? is_fee : (int)charge->role,
-            .start = charge->min_quantity ? strtod(charge->min_quantity, NULL) : INT32_MAX};
+            .start = charge->min_quantity ? strtod(charge->min_quantity, nullptr) : INT32_MAX};
     }
     qsort(shown + 1, plan->charge_count - 1, sizeof *shown, compare_charges);
     for (size_t i = 0; i < plan->charge_count; i++)
@@ -98,18 +98,18 @@ static void append_charges(struct fc_sheet_model *model, const struct fc_sheet_p
 const char *fc_sheet_format_plan(struct fc_sheet_model *model, struct fc_sheet_plan *plan,
                                  bool with_name)
 {
-    struct fc_buf text = {0}, list = {0};
+    struct fc_buf text = {}, list = {};
     if (plan->name && with_name)
         fc_buf_format(&text, "%s: ", plan->name);
     append_charges(model, plan, &text);
 
-    append_condition(&list, "minimum term ", plan->min_term, NULL);
-    append_condition(&list, "from ", plan->valid_from, NULL);
-    append_condition(&list, "until ", plan->valid_until, NULL);
+    append_condition(&list, "minimum term ", plan->min_term, nullptr);
+    append_condition(&list, "from ", plan->valid_from, nullptr);
+    append_condition(&list, "until ", plan->valid_until, nullptr);
     qsort((void *)plan->places, plan->place_count, sizeof *plan->places, compare_texts);
     for (size_t i = 0; i < plan->place_count; i++)
         if (i == 0 || strcmp(plan->places[i], plan->places[i - 1]) != 0)
-            append_condition(&list, i == 0 ? "in " : "", plan->places[i], NULL);
+            append_condition(&list, i == 0 ? "in " : "", plan->places[i], nullptr);
     return with_brackets(model, fc_sheet_adopt_buf(model, &text), &list);
 }
 

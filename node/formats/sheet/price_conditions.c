@@ -18,18 +18,18 @@ static struct fc_sheet_statement *find_price(const struct fc_sheet_node *node)
  * The conditions of other amounts stay hidden, as they are in the exports of earlier releases. */
 static struct fc_sheet_statement *find_decimal(const struct fc_sheet_node *node)
 {
-    struct fc_sheet_statement *amount = node ? find_price(node) : NULL;
+    struct fc_sheet_statement *amount = node ? find_price(node) : nullptr;
     if (node && !amount)
         amount = fc_sheet_find_statement(node->first, MIN_PRICE);
-    return amount && strcmp(amount->datatype, FC_XSD "decimal") == 0 ? amount : NULL;
+    return amount && strcmp(amount->datatype, FC_XSD "decimal") == 0 ? amount : nullptr;
 }
 
 struct fc_sheet_conditions fc_sheet_conditions_of(const struct fc_sheet_node *node)
 {
-    struct fc_sheet_conditions conditions = {0};
+    struct fc_sheet_conditions conditions = {};
     const struct fc_sheet_statement *amount = find_decimal(node);
     const struct fc_sheet_statement *tax =
-        amount ? fc_sheet_find_statement(node->first, TAX) : NULL;
+        amount ? fc_sheet_find_statement(node->first, TAX) : nullptr;
     conditions.is_lowest = amount && strcmp(amount->predicate, MIN_PRICE) == 0;
     if (tax && strcmp(tax->text, "true") == 0)
         conditions.tax = FC_SHEET_TAX_INCLUDED;
@@ -53,7 +53,7 @@ void fc_sheet_set_conditions(struct fc_sheet_model *model, struct fc_sheet_node 
     struct fc_sheet_statement *amount = find_price(node);
     double number;
     if (!amount || !fc_sheet_has_conditions(conditions) ||
-        !fc_local_parse_number(amount->text, &number, NULL) || strpbrk(amount->text, ",eE"))
+        !fc_local_parse_number(amount->text, &number, nullptr) || strpbrk(amount->text, ",eE"))
         return;
     amount->datatype = FC_XSD "decimal";
     amount->language = "";
@@ -81,7 +81,7 @@ const char *fc_sheet_with_conditions(struct fc_sheet_model *model, const char *c
     static const char *const taxes[] = {[FC_SHEET_TAX_UNSTATED] = "",
                                         [FC_SHEET_TAX_EXCLUDED] = " excl. VAT",
                                         [FC_SHEET_TAX_INCLUDED] = " incl. VAT"};
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     fc_buf_format(&text, "%s%s%s", conditions.is_lowest ? "from " : "", charge,
                   taxes[conditions.tax]);
     return fc_sheet_adopt_buf(model, &text);

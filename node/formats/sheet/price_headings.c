@@ -12,8 +12,8 @@ static const struct {
 };
 
 enum { HEADINGS = sizeof headings / sizeof headings[0] };
-_Static_assert(HEADINGS == FC_HEADING_LANGUAGES * PARTS,
-               "price_headings.txt must list every part in every language");
+static_assert(HEADINGS == FC_HEADING_LANGUAGES * PARTS,
+              "price_headings.txt must list every part in every language");
 
 enum fc_price_part fc_price_heading_find(const char *text)
 {

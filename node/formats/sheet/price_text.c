@@ -88,7 +88,7 @@ static bool read_price(struct fc_span text, struct fc_sheet_price *out)
 
 /* The steps of an import ask about the same cell ten times, and in between about its bare amount,
  * which is quick to read. So each thread remembers the last price that had more than an amount. */
-static _Thread_local struct {
+static thread_local struct {
     char text[FC_PRICE_TEXT_BYTES];
     size_t len; /* 0 if there is none */
     struct fc_sheet_price price;
@@ -100,9 +100,9 @@ bool fc_sheet_split_price(struct fc_span text, struct fc_sheet_price *out)
         *out = last_price.price;
         return true;
     }
-    *out = (struct fc_sheet_price){0};
+    *out = (struct fc_sheet_price){};
     if (!read_price(text, out)) {
-        *out = (struct fc_sheet_price){0};
+        *out = (struct fc_sheet_price){};
         return false;
     }
     if (strlen(out->amount) < text.len) {

@@ -84,8 +84,8 @@ bool fc_sheet_unit_has_loose_end(struct fc_span text)
  * is first looked up as a whole, and then word by word. */
 bool fc_sheet_normalise_unit(struct fc_span text, char out[FC_LOCAL_BYTES])
 {
-    const struct fc_code *period = NULL, *full_match = find_term(text);
-    struct fc_span quantity = {0};
+    const struct fc_code *period = nullptr, *full_match = find_term(text);
+    struct fc_span quantity = {};
     if (text.len >= FC_LOCAL_BYTES / 2 || (full_match && !full_match->family) ||
         fc_sheet_unit_has_loose_end(text))
         return false;

@@ -94,7 +94,7 @@ static void deliver(struct fc_sheet_reading *reading, const struct report *repor
         problem.row = row->number;
         /* A problem that concerns no field leaves `field` at 0, which is FC_COL_ID. No property is
          * given then. */
-        problem.property = field == FC_COL_ID ? NULL : fc_sheet_fields[field].property.iri;
+        problem.property = field == FC_COL_ID ? nullptr : fc_sheet_fields[field].property.iri;
         excerpt(fc_workbook_text(book, book->worksheets[row->worksheet].name), worksheet);
     }
     if (cell && cell->column) {

@@ -54,7 +54,7 @@ static bool is_certificate(struct fc_span text)
 bool fc_sheet_is_legal_form(struct fc_span text)
 {
     static const char *const forms[] = {"Inc", "Ltd", "LLC", "LLP", "plc", "Corp", "GmbH",
-                                        "SA",  "SL",  "SAS", "Lda", "AG",  "SE",   NULL};
+                                        "SA",  "SL",  "SAS", "Lda", "AG",  "SE",   nullptr};
     enum { ABBREVIATION_BYTES = 12 }; /* "s.r.o.", "S.L.U." */
     text = fc_ascii_trim(text);
     return fc_ascii_is_one_of(text, forms) ||
@@ -74,13 +74,13 @@ static bool are_countries(struct fc_span text)
  * two-letter code does not count as a country: "Acme, SA" is not in Saudi Arabia. */
 struct fc_sheet_company fc_sheet_split_company(struct fc_span text)
 {
-    struct fc_sheet_company company = {0};
+    struct fc_sheet_company company = {};
     if (fc_sheet_find_country(text))
         return (struct fc_sheet_company){.countries = text};
     if (fc_sheet_split_brackets(text, &company.name, &company.countries) &&
         are_countries(company.countries))
         return company;
-    const uint8_t *comma = text.len > 0 ? memrchr(text.data, ',', text.len) : NULL;
+    const uint8_t *comma = text.len > 0 ? memrchr(text.data, ',', text.len) : nullptr;
     if (comma) {
         company.name = fc_ascii_trim(fc_span(text.data, (size_t)(comma - text.data)));
         company.countries = fc_ascii_trim(fc_span_from(text, (size_t)(comma - text.data) + 1));

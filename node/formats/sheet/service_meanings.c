@@ -57,20 +57,20 @@ const struct fc_service_rule *fc_sheet_find_rule(const char *text)
         if (fc_service_word_is(fc_span_str(text), rule->action))
             return rule;
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Returns the meaning under which service_words.txt lists an item in any language, or NULL. */
 static const char *meaning_of(enum fc_sheet_field_id field, const char *item)
 {
     const enum fc_sheet_value_type type = fc_sheet_fields[field].type;
-    const struct fc_code *status = type == FC_VALUE_STATUS ? fc_sheet_find_status(item) : NULL;
-    const struct fc_service_rule *rule = type == FC_VALUE_RULE ? fc_sheet_find_rule(item) : NULL;
+    const struct fc_code *status = type == FC_VALUE_STATUS ? fc_sheet_find_status(item) : nullptr;
+    const struct fc_service_rule *rule = type == FC_VALUE_RULE ? fc_sheet_find_rule(item) : nullptr;
     if (status)
         return status->code;
     if (rule)
         return rule->action;
-    return fc_sheet_is_none(field, item) ? FC_SERVICE_NONE : NULL;
+    return fc_sheet_is_none(field, item) ? FC_SERVICE_NONE : nullptr;
 }
 
 const char *fc_sheet_service_value_to_local(struct fc_sheet_model *model,
@@ -83,7 +83,7 @@ const char *fc_sheet_service_value_to_local(struct fc_sheet_model *model,
     /* An item of two letters is a country code. Anything else was kept as it was typed. */
     if (fc_sheet_fields[field].type == FC_VALUE_COUNTRY && strlen(item) == 2)
         return locale->name(locale->language, "countries", item);
-    return NULL;
+    return nullptr;
 }
 
 const char *fc_sheet_service_value_from_local(struct fc_sheet_model *model,
@@ -98,7 +98,7 @@ const char *fc_sheet_service_value_from_local(struct fc_sheet_model *model,
     if (meaning)
         return meaning;
     const char *country =
-        type == FC_VALUE_COUNTRY ? fc_sheet_find_country(fc_span_str(item)) : NULL;
+        type == FC_VALUE_COUNTRY ? fc_sheet_find_country(fc_span_str(item)) : nullptr;
     return country ? country : item;
 }
 

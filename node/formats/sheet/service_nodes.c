@@ -30,7 +30,7 @@ const char *fc_sheet_text_of(const struct fc_sheet_statement *value)
 
 const char *fc_sheet_property_text(const struct fc_sheet_node *node, const char *names)
 {
-    const struct fc_sheet_statement *each = node ? node->first : NULL;
+    const struct fc_sheet_statement *each = node ? node->first : nullptr;
     while (each && !fc_sheet_has_predicate(each, names))
         each = each->next;
     return each ? fc_sheet_text_of(each) : "";
@@ -38,7 +38,7 @@ const char *fc_sheet_property_text(const struct fc_sheet_node *node, const char 
 
 const char *fc_sheet_plain_spaces(struct fc_sheet_model *model, const char *text)
 {
-    struct fc_buf plain = {0};
+    struct fc_buf plain = {};
     for (struct fc_span rest = fc_span_str(text); rest.len > 0;) {
         const size_t len = fc_local_space_length(rest);
         fc_buf_append(&plain, len > 0 ? " " : (const char *)rest.data, 1);
@@ -56,7 +56,7 @@ void fc_sheet_add_text(struct fc_sheet_model *model, struct fc_sheet_node *node,
 
 const char *fc_sheet_mark_unclear(struct fc_sheet_model *model, const char *text)
 {
-    struct fc_buf marked = {0};
+    struct fc_buf marked = {};
     fc_buf_format(&marked, "%s (unclear)", text);
     return fc_sheet_adopt_buf(model, &marked);
 }

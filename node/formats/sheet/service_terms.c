@@ -9,5 +9,5 @@ const struct fc_service_rule *fc_service_rule_at(size_t number)
         {"prohibition", "derive"}, {"obligation", "attribute"},   {"obligation", "compensate"},
         {"obligation", "delete"},  {"obligation", "inform"},
     };
-    return number < sizeof rules / sizeof rules[0] ? &rules[number] : NULL;
+    return number < sizeof rules / sizeof rules[0] ? &rules[number] : nullptr;
 }

@@ -19,7 +19,7 @@ static const char *render_certificate(struct fc_sheet_model *model,
                    {"until ", " expires validThrough validUntil "},
                    {"", " url "}};
     const struct fc_sheet_statement *label = fc_sheet_label(node);
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     bool has_details = false;
     if (!label)
         return node->iri ? node->iri : "";
@@ -52,7 +52,7 @@ static void append_countries(const struct fc_sheet_node *node, unsigned levels, 
 
 static const char *render_country(struct fc_sheet_model *model, const struct fc_sheet_node *node)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     append_countries(node, ADDRESS_LEVELS, &text);
     return fc_sheet_adopt_buf(model, &text);
 }
@@ -67,7 +67,7 @@ static const char *render_site(struct fc_sheet_model *model, const struct fc_she
     const struct fc_sheet_statement *town =
         fc_sheet_find_statement(address->first, FC_SERVICE_TOWN);
     const char *country = render_country(model, node);
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     if (!town || !town->text[0] || strlen(country) != 2 ||
         !fc_sheet_find_statement(address->first, FC_SERVICE_GX "countryCode"))
         return country;
@@ -81,7 +81,7 @@ static const char *render_company(struct fc_sheet_model *model, const struct fc_
     const struct fc_sheet_statement *label = fc_sheet_label(node);
     const char *name = label ? label->text : node->iri;
     const char *countries = render_country(model, node);
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     /* A company that was kept as text has that text as one of its countries. */
     if (!name || !countries[0] || (strpbrk(name, "([,") && strstr(countries, name)))
         return name ? name : countries;
@@ -105,13 +105,13 @@ struct fc_sheet_statement *fc_sheet_main_plan(const struct fc_sheet_node *subjec
 /* The one statement that a node has besides its classes; NULL if it has none or several. */
 static const struct fc_sheet_statement *only_statement(const struct fc_sheet_node *node)
 {
-    const struct fc_sheet_statement *only = NULL;
-    for (const struct fc_sheet_statement *each = node ? node->first : NULL; each;
+    const struct fc_sheet_statement *only = nullptr;
+    for (const struct fc_sheet_statement *each = node ? node->first : nullptr; each;
          each = each->next) {
         if (strcmp(each->predicate, FC_RDF_TYPE) == 0)
             continue;
         if (only)
-            return NULL;
+            return nullptr;
         only = each;
     }
     return only;
@@ -122,7 +122,7 @@ static const struct fc_sheet_statement *only_statement(const struct fc_sheet_nod
 static const char *render_rule(struct fc_sheet_model *model, const struct fc_sheet_node *policy)
 {
     const struct fc_sheet_statement *link = only_statement(policy);
-    const struct fc_sheet_statement *action = link ? only_statement(link->node) : NULL;
+    const struct fc_sheet_statement *action = link ? only_statement(link->node) : nullptr;
     if (!action || !action->node || !action->node->iri ||
         !fc_sheet_has_predicate(action, " action "))
         return "";

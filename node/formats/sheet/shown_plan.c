@@ -45,7 +45,7 @@ static bool has_sheet_form(const struct fc_sheet_node *node)
 static const char *text_or_null(const struct fc_sheet_node *node, const char *names)
 {
     const char *text = fc_sheet_property_text(node, names);
-    return text[0] ? text : NULL;
+    return text[0] ? text : nullptr;
 }
 
 /* Of several values for one property, only the first is taken. */
@@ -63,7 +63,7 @@ struct quantity {
 
 static bool take_quantity(const struct fc_sheet_statement *link, struct quantity *out)
 {
-    *out = (struct quantity){0};
+    *out = (struct quantity){};
     if (!link->node)
         return false;
     for (const struct fc_sheet_statement *each = link->node->first; each; each = each->next) {
@@ -151,7 +151,7 @@ static bool take_min_term(struct fc_sheet_model *model, const struct fc_sheet_st
     (void)snprintf(typed, sizeof typed, "%s %s", quantity.min, quantity.unit);
     if (fc_sheet_read_duration(fc_span_str(typed), duration))
         plan->min_term = fc_sheet_copy_text(model, fc_span_str(duration));
-    return plan->min_term != NULL;
+    return plan->min_term != nullptr;
 }
 
 static bool take_place(const struct fc_sheet_statement *statement, struct fc_sheet_plan *plan)
@@ -240,7 +240,7 @@ static void read_plan(struct fc_sheet_model *model, const struct fc_sheet_node *
 {
     const struct fc_sheet_statement *label = fc_sheet_label(node);
     const bool shows_conditions = has_sheet_form(node);
-    *plan = (struct fc_sheet_plan){.name = label ? label->text : NULL,
+    *plan = (struct fc_sheet_plan){.name = label ? label->text : nullptr,
                                    .currency = text_or_null(node, " priceCurrency "),
                                    .charges = {price_of(node)},
                                    .charge_count = fc_sheet_amount_of(node)[0] ? 1 : 0};
@@ -263,7 +263,7 @@ static void read_plan(struct fc_sheet_model *model, const struct fc_sheet_node *
 void fc_sheet_plan_of(struct fc_sheet_model *model, const struct fc_sheet_node *node,
                       struct fc_sheet_plan *out)
 {
-    read_plan(model, node, out, NULL);
+    read_plan(model, node, out, nullptr);
 }
 
 bool fc_sheet_plan_fits_columns(struct fc_sheet_model *model, const struct fc_sheet_node *node)
@@ -271,7 +271,7 @@ bool fc_sheet_plan_fits_columns(struct fc_sheet_model *model, const struct fc_sh
     struct fc_sheet_plan plan;
     if (!node || !has_sheet_form(node))
         return true;
-    read_plan(model, node, &plan, NULL);
+    read_plan(model, node, &plan, nullptr);
     return fits_columns(&plan);
 }
 

@@ -23,7 +23,7 @@ enum { CODE_NAMES = sizeof code_names / sizeof code_names[0] };
 const struct fc_sheet_code_names *fc_sheet_code_names_at(size_t index)
 {
     if (index >= CODE_NAMES)
-        return NULL;
+        return nullptr;
     return &code_names[index];
 }
 
@@ -48,15 +48,15 @@ const char *fc_sheet_listed_iri(struct fc_sheet_model *model, const struct fc_sh
     struct fc_span text = fc_span_str(item);
     if (field->type == FC_VALUE_CODE) {
         const struct fc_code *code = find_code(field->codes, item);
-        *name = code ? code->name : NULL;
-        return code ? code->iri : NULL;
+        *name = code ? code->name : nullptr;
+        return code ? code->iri : nullptr;
     }
     if (field->type == FC_VALUE_THEME) {
         bool is_iri = fc_span_begins(text, fc_span_str(FC_SHEET_THEMES));
         const char *code = fc_theme_find(is_iri ? fc_span_str(fc_iri_local(item)) : text);
-        *name = code ? fc_theme_english(fc_span_str(code)) : NULL;
+        *name = code ? fc_theme_english(fc_span_str(code)) : nullptr;
         if (!code)
-            return NULL;
+            return nullptr;
         /* A theme's IRI ends with its code in upper case. */
         char upper[8] = "";
         for (size_t i = 0; code[i] && i < sizeof upper - 1; i++)
@@ -64,12 +64,12 @@ const char *fc_sheet_listed_iri(struct fc_sheet_model *model, const struct fc_sh
         return fc_sheet_make_iri(model, FC_SHEET_THEMES, upper);
     }
     if (field->type != FC_VALUE_PLACE || fc_iri_ok(item))
-        return NULL;
+        return nullptr;
     /* "DE" and "BRA" are country codes, but "Bra" is a town and "DE-BY" a region. */
     bool is_code = text.len == 2 || (text.len == 3 && fc_ascii_upper(text.data[2]));
     const char *country = is_code ? fc_country_find(text) : fc_country_find_by_name(text);
-    const char *alpha3 = country ? fc_country_alpha3(country) : NULL;
-    return alpha3 ? fc_sheet_make_iri(model, FC_SHEET_COUNTRIES, alpha3) : NULL;
+    const char *alpha3 = country ? fc_country_alpha3(country) : nullptr;
+    return alpha3 ? fc_sheet_make_iri(model, FC_SHEET_COUNTRIES, alpha3) : nullptr;
 }
 
 static const char *with_decimal_mark(struct fc_sheet_model *model, const char *item, char mark)
@@ -81,7 +81,7 @@ static const char *with_decimal_mark(struct fc_sheet_model *model, const char *i
                                 fc_sheet_has_conditions(price.conditions);
     const char *amount = has_conditions ? price.amount : item;
     const char *start = strstr(item, amount);
-    if (!start || !fc_local_parse_number(amount, &value, NULL) || !strpbrk(amount, ".,") ||
+    if (!start || !fc_local_parse_number(amount, &value, nullptr) || !strpbrk(amount, ".,") ||
         strlen(item) >= sizeof text)
         return item;
     memcpy(text, item, strlen(item) + 1);
@@ -94,7 +94,7 @@ static const char *with_decimal_mark(struct fc_sheet_model *model, const char *i
 const char *fc_sheet_from_local(struct fc_sheet_model *model, enum fc_sheet_field_id field,
                                 const char *item)
 {
-    const char *kind = field == FC_COL_TYPE ? fc_kind_named(fc_span_str(item)) : NULL;
+    const char *kind = field == FC_COL_TYPE ? fc_kind_named(fc_span_str(item)) : nullptr;
     if (kind && strcmp(kind, "dataset") == 0)
         return "Dataset";
     if (kind)
@@ -103,7 +103,7 @@ const char *fc_sheet_from_local(struct fc_sheet_model *model, enum fc_sheet_fiel
         return with_decimal_mark(model, item, '.');
     if (fc_sheet_is_service_value(field))
         return fc_sheet_service_value_from_local(model, field, item);
-    const char *name = NULL,
+    const char *name = nullptr,
                *iri = fc_sheet_listed_iri(model, &fc_sheet_fields[field], item, &name);
     /* Only a country has an IRI but no name. English exports show its two-letter code. */
     if (iri && !name)
@@ -117,7 +117,7 @@ static const char *translate_item(struct fc_sheet_model *model,
                                   const char *item)
 {
     const struct fc_sheet_field *field = &fc_sheet_fields[id];
-    const char *language = locale->language, *name = NULL;
+    const char *language = locale->language, *name = nullptr;
     const char *iri = fc_sheet_listed_iri(model, field, item, &name);
     if (field->type == FC_VALUE_PRICE && fc_local_has_decimal_comma(language))
         return with_decimal_mark(model, item, ',');
@@ -133,7 +133,7 @@ static const char *translate_item(struct fc_sheet_model *model,
 
     /* What remains are codes from other lists, such as frequencies. `name` is the code's English
      * name, or NULL if the item is not listed. */
-    const struct fc_code *code = name ? find_code(field->codes, name) : NULL;
+    const struct fc_code *code = name ? find_code(field->codes, name) : nullptr;
     if (code && id == FC_COL_LANGUAGE)
         return locale->name(language, "languages", code->code);
     for (size_t i = 0; code && i < CODE_NAMES; i++) {
@@ -142,7 +142,7 @@ static const char *translate_item(struct fc_sheet_model *model,
             strcmp(code_names[i].language, language) == 0)
             return fc_sheet_copy_text(model, fc_span(first, strcspn(first, "|")));
     }
-    return NULL;
+    return nullptr;
 }
 
 const char *fc_sheet_to_local(struct fc_sheet_model *model, const struct fc_sheet_locale *locale,
@@ -154,7 +154,7 @@ const char *fc_sheet_to_local(struct fc_sheet_model *model, const struct fc_shee
         strlen(text) > FC_SHEET_SHOWN_BYTES / 2)
         return text;
     struct fc_sheet_items items = fc_sheet_items(field, text);
-    struct fc_buf local = {0};
+    struct fc_buf local = {};
     bool has_translation = false, reversible = true;
     while (reversible) {
         const char *item = fc_sheet_next_item(model, &items);

@@ -9,7 +9,7 @@
 
 const char *fc_sheet_make_iri(struct fc_sheet_model *model, const char *start, const char *rest)
 {
-    struct fc_buf iri = {0};
+    struct fc_buf iri = {};
     fc_buf_text(&iri, start);
     for (const uint8_t *at = (const uint8_t *)rest; *at; at++) {
         char escape[4];
@@ -30,14 +30,14 @@ const char *fc_sheet_parse_url(struct fc_sheet_model *model, const char *text)
     bool www = strncasecmp(text, "www.", 4) == 0;
     bool absolute = scheme_len > 1 && strncmp(text + scheme_len, "://", 3) == 0;
     if (!www && !absolute)
-        return fc_sheet_is_iri(text) ? text : NULL;
+        return fc_sheet_is_iri(text) ? text : nullptr;
     const char *host = www ? text : text + scheme_len + 3;
     size_t len = strcspn(host, "/?# \n");
     const char *url = fc_sheet_make_iri(model, www ? "https://" : "", text);
     /* White space straight after the host means that this is prose. In a path, it is
      * percent-encoded. */
     const bool has_host = len > 0 && !fc_ascii_space((uint8_t)host[len]);
-    return has_host && fc_rdf_iri_ok(fc_span_str(url)) ? url : NULL;
+    return has_host && fc_rdf_iri_ok(fc_span_str(url)) ? url : nullptr;
 }
 
 const char *fc_sheet_parse_email(struct fc_sheet_model *model, const char *text)
@@ -47,6 +47,6 @@ const char *fc_sheet_parse_email(struct fc_sheet_model *model, const char *text)
     if (bracket && text[strlen(text) - 1] == '>')
         text = fc_sheet_copy_text(model, fc_span(bracket + 1, strlen(bracket) - 2));
     if (strchr(text, ' ') || !fc_contact_email(text, address))
-        return NULL;
+        return nullptr;
     return fc_sheet_make_iri(model, "mailto:", address);
 }

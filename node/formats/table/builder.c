@@ -221,7 +221,7 @@ static void insert_cell(struct fc_workbook_builder *builder, size_t row_index, s
         for (uint32_t i = 0; i < row->count; i++) {
             /* Reserve for an empty cell, because the text of the moved cell has been counted
              * already. */
-            if (!reserve_cell(builder, (struct fc_cell){0}))
+            if (!reserve_cell(builder, (struct fc_cell){}))
                 return;
             book->cells[book->cell_count++] = book->cells[row->first + i];
         }
@@ -300,7 +300,7 @@ static size_t repeat_merged(struct fc_workbook_builder *builder, const struct fc
     const size_t top = find_row(book, range->first_row);
     const struct fc_cell *value = book->rows[top].number == range->first_row
                                       ? fc_workbook_cell(book, top, range->first_column)
-                                      : NULL;
+                                      : nullptr;
     if (value && !fc_workbook_cell(book, row_index, range->first_column))
         insert_cell(builder, row_index, *value);
     return 0;

@@ -11,7 +11,7 @@ void fc_workbook_finish(struct fc_workbook *book)
     fc_spill_text_finish(&book->text);
     fc_spill_free(book->cells, book->cell_cap * sizeof *book->cells);
     fc_spill_free(book->rows, book->row_cap * sizeof *book->rows);
-    *book = (struct fc_workbook){0};
+    *book = (struct fc_workbook){};
 }
 
 const struct fc_cell *fc_workbook_cell(const struct fc_workbook *book, size_t row, size_t column)
@@ -19,7 +19,7 @@ const struct fc_cell *fc_workbook_cell(const struct fc_workbook *book, size_t ro
     const struct fc_cell *cells = book->cells + book->rows[row].first;
     size_t count = book->rows[row].count;
     size_t at = fc_lower_bound(i, count, cells[i].column < column);
-    return at < count && cells[at].column == column ? &cells[at] : NULL;
+    return at < count && cells[at].column == column ? &cells[at] : nullptr;
 }
 
 /* In the pool, a cell's text is followed by its number and its unit, or by its problem. */

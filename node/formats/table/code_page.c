@@ -136,7 +136,7 @@ const struct fc_code_page *fc_code_page_named(const char *name)
         if (len >= strlen(number) && strcmp(name + len - strlen(number), number) == 0)
             return &pages[i];
     }
-    return NULL;
+    return nullptr;
 }
 
 static uint16_t decode_byte(const struct fc_code_page *page, uint8_t byte)
@@ -245,7 +245,7 @@ static int score_character(const struct alphabet *alphabet, uint16_t before, uin
 const struct fc_code_page *fc_code_page_detect(struct fc_span text, const char *language)
 {
     enum { ALPHABETS = sizeof alphabets / sizeof alphabets[0], SAMPLE_CHARACTERS = 20000 };
-    long totals[ALPHABETS] = {0};
+    long totals[ALPHABETS] = {};
     size_t best = 0;
     for (size_t at = 0, seen = 0; at < text.len && seen < SAMPLE_CHARACTERS; at++) {
         if (text.data[at] < 0x80)

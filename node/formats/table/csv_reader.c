@@ -181,7 +181,7 @@ static uint8_t detect_separator(const struct csv_reader *reader,
     uint8_t best = ',';
     uint64_t best_score = 0;
     for (const char *separator = ",;\t|"; *separator; separator++) {
-        struct fc_workbook book = {0};
+        struct fc_workbook book = {};
         struct fc_workbook_builder builder = {.book = &book};
         struct csv_reader trial = {.builder = &builder,
                                    .text = reader->text,
@@ -230,7 +230,7 @@ static bool read_separator_hint(struct csv_reader *reader)
 static enum fc_encoding detect_encoding(struct fc_span bytes, size_t *bom_len)
 {
     enum fc_encoding encoding = fc_encoding_of(bytes, bom_len);
-    size_t zeros[2] = {0}; /* the number of zero bytes at even and at odd offsets */
+    size_t zeros[2] = {}; /* the number of zero bytes at even and at odd offsets */
     for (size_t i = 0; i < bytes.len && i < 1024; i++)
         if (bytes.data[i] == 0)
             zeros[i % 2]++;
@@ -253,7 +253,7 @@ static bool is_high_surrogate(enum fc_encoding encoding, const uint8_t unit[2])
 static enum fc_err decode_utf16(enum fc_encoding encoding, struct fc_span bytes,
                                 struct fc_spill_text *out)
 {
-    struct fc_buf piece = {0};
+    struct fc_buf piece = {};
     enum fc_err err = FC_OK;
     for (size_t at = 0, len; at < bytes.len && err == FC_OK; at += len) {
         len = bytes.len - at < SAMPLE_BYTES ? bytes.len - at : SAMPLE_BYTES;
@@ -306,7 +306,7 @@ static void choose_code_page(struct csv_reader *reader, const struct fc_workbook
 void fc_table_read_csv(struct fc_workbook_builder *builder, struct fc_span bytes,
                        const struct fc_workbook_options *options)
 {
-    struct fc_spill_text converted = {0};
+    struct fc_spill_text converted = {};
     struct csv_reader reader = {.builder = builder};
     size_t bom_len = 0;
     enum fc_encoding encoding = detect_encoding(bytes, &bom_len);

@@ -22,7 +22,7 @@ static bool is_one_of(struct fc_span item, const char *characters)
 
 struct fc_span fc_format_code_take(struct fc_span *code)
 {
-    const uint8_t first = code->data[0], *close = NULL;
+    const uint8_t first = code->data[0], *close = nullptr;
     size_t len = (first == '\\' || first == '_' || first == '*') && code->len > 1 ? 2 : 1;
     if (first == '"' || first == '[')
         close = memchr(code->data + 1, first == '"' ? '"' : ']', code->len - 1);
@@ -84,7 +84,7 @@ static bool is_elapsed_time(struct fc_span item)
 static bool is_decoration(struct fc_span item)
 {
     static const char *const colours[] = {"Black", "Blue",  "Cyan",   "Green", "Magenta",
-                                          "Red",   "White", "Yellow", NULL};
+                                          "Red",   "White", "Yellow", nullptr};
     const struct fc_span text = inside(item);
     return item.data[1] == '$' || is_condition(item) || fc_ascii_is_one_of(text, colours) ||
            fc_ascii_begins(text, "Color") || fc_ascii_begins(text, "DBNum");
@@ -132,7 +132,7 @@ static size_t skip(struct fc_span *text, const char *characters)
 
 static struct contents contents_of(struct fc_span code)
 {
-    struct contents contents = {0};
+    struct contents contents = {};
     while (code.len > 0) {
         const struct fc_span item = fc_format_code_take(&code);
         note_item(&contents, item);
@@ -173,7 +173,7 @@ static struct fc_span find_number(struct fc_format_section *section)
 /* People type these between digits where their locale's grouping mark is not the one they want. */
 static bool is_grouping_mark(struct fc_span text)
 {
-    static const char *const marks[] = {"", " ", "'", "’", "\u00a0", "\u202f", NULL};
+    static const char *const marks[] = {"", " ", "'", "’", "\u00a0", "\u202f", nullptr};
     return fc_span_is_one_of(text, marks);
 }
 
@@ -313,7 +313,7 @@ enum outcome { FAILS, HOLDS, INVALID };
 /* Tests a condition such as ">=1000". It is followed by a bracket or a NUL, where strtod stops. */
 static enum outcome test(struct fc_span condition, double value)
 {
-    static const char *const operators[] = {"<", "<=", "=", "<>", ">=", ">", NULL};
+    static const char *const operators[] = {"<", "<=", "=", "<>", ">=", ">", nullptr};
     struct fc_span operand = condition;
     const struct fc_span relation = fc_span_head(condition, skip(&operand, "<=>"));
     char *end;

@@ -25,7 +25,7 @@ static struct fc_cell unclear_cell(struct fc_workbook_builder *builder, const ch
                    reason);
     const uint32_t text = store_text(builder, value);
     if (!text || !store_text(builder, problem))
-        return (struct fc_cell){0};
+        return (struct fc_cell){};
     return (struct fc_cell){.text = text, .kind = FC_CELL_UNCLEAR};
 }
 
@@ -92,7 +92,7 @@ struct fc_cell fc_formatted_cell_of_text(struct fc_workbook_builder *builder, ui
                                          uint32_t format)
 {
     struct fc_format_section section;
-    struct fc_buf shown = {0};
+    struct fc_buf shown = {};
     char reason[REASON_BYTES];
     if (!text || !fc_number_format_changes_text(fc_workbook_text(builder->book, format), &section))
         return (struct fc_cell){.text = text};
@@ -121,11 +121,11 @@ void fc_formatted_cell_check_alternative(struct fc_workbook_builder *builder, st
     if (cell->kind != FC_CELL_NUMBER)
         return;
     const char *unit = fc_cell_unit(book, cell);
-    const double number = strtod(fc_cell_number(book, cell), NULL);
+    const double number = strtod(fc_cell_number(book, cell), nullptr);
     /* The stored value is gone, so a cell that was scaled in another way counts as unclear. */
     const double value = strchr(unit, '%') ? number / 100 : number;
     fc_number_format_show(fc_workbook_text(book, format), value, "", &other);
-    if (other.kind == FC_SHOWN_AS_NUMBER && strtod(other.number, NULL) == number &&
+    if (other.kind == FC_SHOWN_AS_NUMBER && strtod(other.number, nullptr) == number &&
         strcmp(other.unit, unit) == 0)
         return;
     const uint16_t column = cell->column;

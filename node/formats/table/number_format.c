@@ -123,8 +123,8 @@ static double scale(double value, int exponent)
     (void)snprintf(text, sizeof text, "%.14e", value);
     char *power = strchr(text, 'e') + 1;
     (void)snprintf(power, sizeof text - (size_t)(power - text), "%ld",
-                   strtol(power, NULL, 10) + exponent);
-    return strtod(text, NULL);
+                   strtol(power, nullptr, 10) + exponent);
+    return strtod(text, nullptr);
 }
 
 static void append_zeros(struct text *text, size_t present, size_t wanted)

@@ -39,7 +39,7 @@ static bool equals(const char *a, const char *b)
 /* Reads a repeat or span count, which is 1 by default and at most FC_WORKSHEET_ROWS_MAX. */
 static uint32_t count_attribute(const char **attributes, const char *name)
 {
-    unsigned long count = strtoul(fc_package_attribute(attributes, name), NULL, 10);
+    unsigned long count = strtoul(fc_package_attribute(attributes, name), nullptr, 10);
     if (count == 0)
         return 1;
     return count > FC_WORKSHEET_ROWS_MAX ? FC_WORKSHEET_ROWS_MAX : (uint32_t)count;
@@ -123,7 +123,7 @@ static void read_typed_value(struct ods_reader *reader, const char **attributes)
         reader->cell.text = fc_table_builder_add_text(
             reader->builder, fc_span(date, midnight ? (size_t)(midnight - date) : strlen(date)));
     } else if (number[0]) {
-        reader->value = strtod(number, NULL);
+        reader->value = strtod(number, nullptr);
         reader->cell.kind = FC_CELL_NUMBER;
         reader->is_percentage = equals(type, "percentage");
         (void)snprintf(reader->currency, sizeof reader->currency, "%s",
@@ -147,7 +147,7 @@ static void start_cell(struct ods_reader *reader, const char **attributes)
 {
     const char *formula = strchr(fc_package_attribute(attributes, "formula"), '='); /* "of:=..." */
     reader->cell = (struct fc_cell){.kind = is_error(attributes) ? FC_CELL_ERROR : FC_CELL_TEXT};
-    reader->is_uncalculated = formula != NULL;
+    reader->is_uncalculated = formula != nullptr;
     reader->is_string = false;
     if (formula)
         reader->cell.link = fc_table_builder_add_formula(reader->builder, reader->row,
@@ -199,7 +199,7 @@ static bool is_paragraph(const char *name)
 static bool is_skipped(const struct ods_reader *reader, const char *name)
 {
     static const char *const skipped_in_paragraph[] = {"annotation", "note", "ruby-text",
-                                                       "frame",      "desc", NULL};
+                                                       "frame",      "desc", nullptr};
     if (reader->paragraph_depth > 0)
         return is_paragraph(name) || fc_is_one_of(name, skipped_in_paragraph);
     if (reader->in_cell)
@@ -279,8 +279,8 @@ static struct fc_cell formatted_cell(struct ods_reader *reader, struct fc_ods_fo
 /* Stores the cell in each column that it repeats in. These may have different styles. */
 static void add_formatted_cells(struct ods_reader *reader)
 {
-    struct fc_ods_format last = {0};
-    struct fc_cell cell = {0};
+    struct fc_ods_format last = {};
+    struct fc_cell cell = {};
     for (uint32_t i = 0; i < reader->columns_repeated && reader->builder->err == FC_OK; i++) {
         const struct fc_ods_format format = format_at(reader, reader->column + i);
         if (i == 0 || format.code != last.code || format.is_incomplete != last.is_incomplete)
@@ -324,7 +324,7 @@ static void end_row(struct ods_reader *reader)
 {
     const struct fc_workbook *book = reader->builder->book;
     const struct fc_workbook_row last =
-        book->row_count > 0 ? book->rows[book->row_count - 1] : (struct fc_workbook_row){0};
+        book->row_count > 0 ? book->rows[book->row_count - 1] : (struct fc_workbook_row){};
     /* The builder stores no empty rows, so its last row may be an earlier one, or belong to the
      * previous worksheet. */
     bool has_cells = last.number == reader->row && last.worksheet + 1u == book->worksheet_count;

@@ -56,7 +56,7 @@ bool fc_ods_data_style_begin(struct fc_ods_data_style *style, const char *name)
 
 static unsigned count_attribute(const char **attributes, const char *name)
 {
-    const unsigned long count = strtoul(fc_package_attribute(attributes, name), NULL, 10);
+    const unsigned long count = strtoul(fc_package_attribute(attributes, name), nullptr, 10);
     return count < PLACES ? (unsigned)count : PLACES;
 }
 
@@ -64,7 +64,7 @@ static unsigned count_attribute(const char **attributes, const char *name)
 static const char *commas_of(const char *factor)
 {
     static const char commas[] = ",,,,,,";
-    double rest = factor[0] ? strtod(factor, NULL) : 1;
+    double rest = factor[0] ? strtod(factor, nullptr) : 1;
     size_t count = 0;
     for (; rest >= 1000 && count < strlen(commas); count++)
         rest /= 1000;
@@ -134,7 +134,7 @@ void fc_ods_data_style_text(struct fc_ods_data_style *style, struct fc_span text
     if (style->code.len > FC_FORMAT_CODE_BYTES_MAX)
         return;
     if (style->inside == FC_ODS_IN_TEXT)
-        put_literal(&style->code, text, style->is_percentage ? &style->has_percent_sign : NULL);
+        put_literal(&style->code, text, style->is_percentage ? &style->has_percent_sign : nullptr);
     else if (style->inside == FC_ODS_IN_SYMBOL)
         fc_buf_put(&style->code, text);
 }
@@ -173,7 +173,7 @@ struct digits {
 
 static struct digits read_digits(struct fc_span text)
 {
-    struct digits digits = {0};
+    struct digits digits = {};
     bool is_after_mark = false;
     for (size_t i = 0; i < text.len; i++) {
         if (fc_ascii_digit(text.data[i])) {

@@ -55,7 +55,7 @@ static fc_ods_style_name name_attribute(const char **attributes, const char *nam
 
 static void *find(const struct fc_hash_map *map, fc_ods_style_name name)
 {
-    return name ? fc_hash_map_get(map, fc_span(&name, sizeof name)) : NULL;
+    return name ? fc_hash_map_get(map, fc_span(&name, sizeof name)) : nullptr;
 }
 
 /* A style in content.xml replaces one of the same name in styles.xml. */
@@ -95,7 +95,7 @@ static void add_map(struct fc_ods_styles *styles, const char **attributes)
 
 static void end_data_style(struct fc_ods_styles *styles)
 {
-    struct data_style style = {0};
+    struct data_style style = {};
     struct fc_span section = fc_ods_data_style_section(&styles->data_style);
     if (styles->maps.failed || styles->data_style.code.failed) {
         styles->builder->err = FC_E_NOMEM;
@@ -114,7 +114,7 @@ static void end_data_style(struct fc_ods_styles *styles)
 static uint32_t join_sections(struct fc_ods_styles *styles, const struct data_style *style)
 {
     const struct fc_workbook *book = styles->builder->book;
-    struct fc_buf code = {0};
+    struct fc_buf code = {};
     for (size_t i = 0; i < style->map_count; i++) {
         const struct data_style *other = find(&styles->data_styles, style->maps[i].data_style);
         const bool is_plain = other && other->map_count == 0;
@@ -191,7 +191,7 @@ static void start_conditional_formatting(struct fc_ods_styles *styles, const cha
 
 bool fc_ods_styles_hides_table(const struct fc_ods_styles *styles, fc_ods_style_name table_style)
 {
-    return find(&styles->hiding_styles, table_style) != NULL;
+    return find(&styles->hiding_styles, table_style) != nullptr;
 }
 
 void fc_ods_styles_start(void *ctx, const char *name, const char **attributes)

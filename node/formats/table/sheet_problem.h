@@ -2,7 +2,6 @@
 #ifndef FC_NODE_FORMATS_TABLE_SHEET_PROBLEM_H
 #define FC_NODE_FORMATS_TABLE_SHEET_PROBLEM_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* An error or a warning. Its strings are valid only during the call that it is passed to. The codes

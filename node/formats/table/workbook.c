@@ -20,10 +20,10 @@ static bool is_compound(struct fc_span bytes)
 /* Searches a compound file for a stream's name, which is stored in UTF-16LE. */
 static bool has_stream(struct fc_span bytes, const char *name)
 {
-    uint8_t utf16[64] = {0};
+    uint8_t utf16[64] = {};
     for (size_t i = 0; name[i]; i++)
         utf16[2 * i] = (uint8_t)name[i];
-    return memmem(bytes.data, bytes.len, utf16, 2 * strlen(name)) != NULL;
+    return memmem(bytes.data, bytes.len, utf16, 2 * strlen(name)) != nullptr;
 }
 
 bool fc_workbook_detect(struct fc_span bytes)
@@ -78,7 +78,7 @@ enum fc_err fc_workbook_read(struct fc_span bytes, const struct fc_workbook_opti
                              struct fc_workbook *book)
 {
     struct fc_workbook_builder builder = {.book = book};
-    *book = (struct fc_workbook){0};
+    *book = (struct fc_workbook){};
     if (bytes.len > FC_WORKBOOK_BYTES_MAX)
         fc_table_builder_fail(&builder, "too_large", 0,
                               "it is larger than the limit of %d MiB: split it",

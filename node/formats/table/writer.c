@@ -52,7 +52,7 @@ void fc_table_writer_column(struct fc_table_writer *writer, struct fc_table_colu
 
 static struct fc_table_column column_at(const struct fc_table_writer *writer, size_t index)
 {
-    struct fc_table_column column = {0};
+    struct fc_table_column column = {};
     if (index < writer->columns.len / sizeof column)
         memcpy(&column, writer->columns.data + (index * sizeof column), sizeof column);
     return column;
@@ -72,7 +72,7 @@ bool fc_table_is_number(const char *text)
 /* An apostrophe keeps a formula or an error value from being evaluated. */
 static void put_csv_cell(struct fc_buf *out, const char *text)
 {
-    bool quoted = strpbrk(text, "\",;\t|\r\n") != NULL;
+    bool quoted = strpbrk(text, "\",;\t|\r\n") != nullptr;
     if (quoted)
         fc_buf_text(out, "\"");
     if (fc_cell_is_formula(text))

@@ -162,7 +162,7 @@ static void start_workbook(void *ctx, const char *name, const char **attributes)
         reader->sheets[reader->sheet_count].path =
             target_of(reader, fc_package_attribute(attributes, "id"));
         reader->sheets[reader->sheet_count++].hidden =
-            strcasestr(fc_package_attribute(attributes, "state"), "hidden") != NULL;
+            strcasestr(fc_package_attribute(attributes, "state"), "hidden") != nullptr;
     }
 }
 
@@ -210,7 +210,7 @@ static const char *read_reference(const char *text, uint32_t *row, uint32_t *col
         letters = 26 * letters + (uint32_t)((*text | 0x20) - 'a' + 1);
     unsigned long number = strtoul(text, &end, 10);
     if (letters == 0 || number == 0 || number > INT32_MAX)
-        return NULL;
+        return nullptr;
     *row = (uint32_t)number;
     *column = letters - 1;
     return end;
@@ -240,7 +240,7 @@ static void start_table(void *ctx, const char *name, const char **attributes)
     struct xlsx_reader *reader = ctx;
     struct fc_cell_range range = {.kind = FC_RANGE_TOTALS};
     const unsigned long totals =
-        strtoul(fc_package_attribute(attributes, "totalsRowCount"), NULL, 10);
+        strtoul(fc_package_attribute(attributes, "totalsRowCount"), nullptr, 10);
     if (!equals(name, "table") || !read_range(fc_package_attribute(attributes, "ref"), &range))
         return;
     if (totals > 0 && totals < range.last_row && range.last_row - totals >= range.first_row) {
@@ -295,8 +295,8 @@ static void start_conditional_formatting(struct xlsx_reader *reader, const char 
 /* Handles <col>, whose bounds count from 1. These elements come in order and do not overlap. */
 static void start_columns(struct xlsx_reader *reader, const char **attributes)
 {
-    const unsigned long first = strtoul(fc_package_attribute(attributes, "min"), NULL, 10);
-    const unsigned long last = strtoul(fc_package_attribute(attributes, "max"), NULL, 10);
+    const unsigned long first = strtoul(fc_package_attribute(attributes, "min"), nullptr, 10);
+    const unsigned long last = strtoul(fc_package_attribute(attributes, "max"), nullptr, 10);
     const uint32_t format =
         fc_xlsx_styles_format(&reader->styles, fc_package_attribute(attributes, "style"));
     while (reader->styled_columns < last && reader->styled_columns < FC_WORKSHEET_COLUMNS_MAX) {
@@ -307,7 +307,7 @@ static void start_columns(struct xlsx_reader *reader, const char **attributes)
 
 static void start_row(struct xlsx_reader *reader, const char **attributes)
 {
-    const uint32_t number = (uint32_t)strtoul(fc_package_attribute(attributes, "r"), NULL, 10);
+    const uint32_t number = (uint32_t)strtoul(fc_package_attribute(attributes, "r"), nullptr, 10);
     reader->row = number ? number : reader->row + 1;
     reader->next_column = 0;
     reader->row_has_format = is_true(fc_package_attribute(attributes, "customFormat"));
@@ -432,7 +432,7 @@ static void end_shared_string(struct xlsx_reader *reader)
 static void end_element(void *ctx, const char *name)
 {
     struct xlsx_reader *reader = ctx;
-    reader->collecting = NULL;
+    reader->collecting = nullptr;
     if (equals(name, "c"))
         end_cell(reader);
     else if (equals(name, "rPh"))

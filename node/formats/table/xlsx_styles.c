@@ -18,7 +18,7 @@ static uint32_t store_code(const struct fc_xlsx_styles *styles, const char *code
 static uint32_t format_at(const struct fc_xlsx_style_list *list, const char *index,
                           uint32_t otherwise)
 {
-    const unsigned long at = strtoul(index, NULL, 10);
+    const unsigned long at = strtoul(index, nullptr, 10);
     return at < list->count ? list->formats[at] : otherwise;
 }
 
@@ -26,7 +26,7 @@ static uint32_t format_at(const struct fc_xlsx_style_list *list, const char *ind
 static uint32_t format_of_style(const struct fc_xlsx_styles *styles, const char **attributes)
 {
     const char *text = fc_package_attribute(attributes, "numFmtId");
-    const unsigned long id = strtoul(text, NULL, 10);
+    const unsigned long id = strtoul(text, nullptr, 10);
     if (!text[0])
         return format_at(&styles->named, fc_package_attribute(attributes, "xfId"), 0);
     return id < FC_XLSX_STYLES_MAX ? styles->formats[id] : styles->undefined;
@@ -35,7 +35,7 @@ static uint32_t format_of_style(const struct fc_xlsx_styles *styles, const char 
 static void define_format(struct fc_xlsx_styles *styles, const char **attributes)
 {
     struct fc_xlsx_style_list *conditional = &styles->conditional;
-    const unsigned long id = strtoul(fc_package_attribute(attributes, "numFmtId"), NULL, 10);
+    const unsigned long id = strtoul(fc_package_attribute(attributes, "numFmtId"), nullptr, 10);
     const uint32_t format = store_code(styles, fc_package_attribute(attributes, "formatCode"));
     if (styles->list == conditional && conditional->count > 0)
         conditional->formats[conditional->count - 1] = format;

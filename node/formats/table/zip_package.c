@@ -18,7 +18,7 @@ static struct archive *open_zip(struct fc_span zip)
     if (archive && (archive_read_support_format_zip_seekable(archive) != ARCHIVE_OK ||
                     archive_read_open_memory(archive, zip.data, zip.len) != ARCHIVE_OK)) {
         archive_read_free(archive);
-        return NULL;
+        return nullptr;
     }
     return archive;
 }
@@ -29,7 +29,7 @@ static const char *next_part(struct archive *archive, struct archive_entry **ent
 {
     *status = archive ? archive_read_next_header(archive, entry) : ARCHIVE_FATAL;
     if (*status != ARCHIVE_OK && *status != ARCHIVE_WARN) /* a warning is about the name */
-        return NULL;
+        return nullptr;
     const char *path = archive_entry_pathname(*entry);
     if (!path)
         return "";
@@ -201,7 +201,7 @@ bool fc_package_parse(struct fc_package *package, const char *path,
     while (name && strcasecmp(name, path) != 0);
     if (name) {
         struct part_parser part_parser = {.builder = package->builder, .events = events};
-        XML_Parser parser = XML_ParserCreate(NULL);
+        XML_Parser parser = XML_ParserCreate(nullptr);
         if (parser)
             parse_part(package, archive, parser, &part_parser);
         else
@@ -209,7 +209,7 @@ bool fc_package_parse(struct fc_package *package, const char *path,
         XML_ParserFree(parser);
     }
     archive_read_free(archive);
-    return name != NULL;
+    return name != nullptr;
 }
 
 static la_ssize_t append_output(struct archive *archive, void *ctx, const void *bytes, size_t len)
@@ -239,7 +239,7 @@ enum fc_err fc_package_write(const struct fc_package_part *parts, size_t count, 
     struct archive *archive = archive_write_new();
     bool ok = archive && archive_write_set_format_zip(archive) == ARCHIVE_OK &&
               archive_write_set_bytes_per_block(archive, 0) == ARCHIVE_OK &&
-              archive_write_open(archive, out, NULL, append_output, NULL) == ARCHIVE_OK;
+              archive_write_open(archive, out, nullptr, append_output, nullptr) == ARCHIVE_OK;
     for (size_t i = 0; i < count && ok; i++)
         ok = write_part(archive, &parts[i]);
     ok = ok && archive_write_close(archive) == ARCHIVE_OK;

@@ -17,10 +17,10 @@ enum { DER_BYTES_MAX = 16 * 1024, ROOTS_FILE_BYTES_MAX = 8 * 1024 * 1024 };
 static X509 *read_der(struct fc_span der)
 {
     const unsigned char *at = der.data;
-    X509 *certificate = der.len > 0 ? d2i_X509(NULL, &at, (long)der.len) : NULL;
+    X509 *certificate = der.len > 0 ? d2i_X509(nullptr, &at, (long)der.len) : nullptr;
     if (certificate && at != der.data + der.len) {
         X509_free(certificate);
-        certificate = NULL;
+        certificate = nullptr;
     }
     return certificate;
 }
@@ -35,7 +35,7 @@ enum fc_err fc_roots_create(struct fc_roots **roots)
 {
     struct fc_roots *created = calloc(1, sizeof *created);
     *roots = created;
-    X509_STORE *store = created ? X509_STORE_new() : NULL;
+    X509_STORE *store = created ? X509_STORE_new() : nullptr;
     if (store) {
         /* An operator may trust only an intermediate authority. */
         X509_STORE_set_flags(store, X509_V_FLAG_PARTIAL_CHAIN);
@@ -43,7 +43,7 @@ enum fc_err fc_roots_create(struct fc_roots **roots)
         return FC_OK;
     }
     free(created);
-    *roots = NULL;
+    *roots = nullptr;
     return FC_E_NOMEM;
 }
 
@@ -70,8 +70,8 @@ enum fc_err fc_roots_add(struct fc_roots *roots, struct fc_span file)
     enum fc_err err = root ? add_root(roots, root) : FC_E_FORMAT;
     BIO *text = err == FC_E_FORMAT && file.len <= ROOTS_FILE_BYTES_MAX
                     ? BIO_new_mem_buf(file.data, (int)file.len)
-                    : NULL;
-    while (text && (root = PEM_read_bio_X509(text, NULL, NULL, NULL))) {
+                    : nullptr;
+    while (text && (root = PEM_read_bio_X509(text, nullptr, nullptr, nullptr))) {
         err = add_root(roots, root);
         if (err != FC_OK)
             break;
@@ -127,7 +127,7 @@ static void print_subject(X509 *certificate, char *subject, size_t size)
 
 static bool certifies_key(X509 *certificate, const struct fc_jose_key *key)
 {
-    unsigned char *der = NULL;
+    unsigned char *der = nullptr;
     int len = i2d_X509_PUBKEY(X509_get_X509_PUBKEY(certificate), &der);
     bool same = len > 0 && fc_jose_key_is(key, fc_span(der, (size_t)len));
     OPENSSL_free(der);

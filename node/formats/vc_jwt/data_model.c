@@ -176,7 +176,7 @@ static void check_contexts(struct checker *checker, json object)
 static bool is_language_value(json value)
 {
     if (!fc_json_view_is_object(value))
-        return fc_json_view_text(value) != NULL;
+        return fc_json_view_text(value) != nullptr;
     size_t known = 1;
     if (fc_json_view_get(value, "@language"))
         known++;
@@ -218,7 +218,7 @@ static void check_subjects(struct checker *checker, const struct statement *stat
 {
     static const char name[] = "credentialSubject";
     json list = fc_json_view_get(statement->object, name);
-    bool has_sub_claim = fc_json_view_get(statement->claims, "sub") != NULL;
+    bool has_sub_claim = fc_json_view_get(statement->claims, "sub") != nullptr;
     size_t index = 0;
     if (fc_json_view_count(list) == 0)
         report_problem(checker, list ? list : statement->object, name,
@@ -229,7 +229,7 @@ static void check_subjects(struct checker *checker, const struct statement *stat
         if (fc_json_view_is_object(item) && (item->count > 0 || has_sub_claim))
             check_id(checker, item, false);
         else if (!is_url(item))
-            report_problem(checker, item, NULL, "must be an object with at least one claim");
+            report_problem(checker, item, nullptr, "must be an object with at least one claim");
         pop_pointer(checker, len);
     }
 }
@@ -298,7 +298,7 @@ static void check_typed_members(struct checker *checker, json object)
                 if (!fc_member_named(item, "evidenceOf"))
                     (void)check_type(checker, item);
             } else if (item->kind != FC_JSON_NULL) {
-                report_problem(checker, item, NULL, "must be an object with a type");
+                report_problem(checker, item, nullptr, "must be an object with a type");
             }
             pop_pointer(checker, len);
         }
@@ -341,7 +341,7 @@ static void check_presentation(struct checker *checker, const struct statement *
          item = fc_json_view_after(list, item)) {
         size_t len = push_item_pointer(checker, name, list, index++);
         if (!fc_json_view_is_object(item))
-            report_problem(checker, item, NULL,
+            report_problem(checker, item, nullptr,
                            fc_json_view_text(item) ? tolerated_jwt_message : "must be an object");
         pop_pointer(checker, len);
     }
@@ -483,7 +483,7 @@ static void visit_value(struct checker *checker, json value)
     if (checker->err != FC_OK)
         return;
     if (checker->depth == FC_JSON_LOAD_DEPTH_MAX) {
-        report_problem(checker, value, NULL, "is nested too deeply to be checked");
+        report_problem(checker, value, nullptr, "is nested too deeply to be checked");
         return;
     }
     checker->depth++;
@@ -508,13 +508,13 @@ static void visit_value(struct checker *checker, json value)
 enum fc_err fc_data_model_check(struct fc_span bytes, fc_data_model_report *report, void *ctx)
 {
     struct checker checker = {.report = report, .ctx = ctx, .text = bytes};
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     struct fc_jwt jwt;
     if (fc_jwt_split(bytes, &jwt)) {
-        visit_token(&checker, NULL, bytes);
+        visit_token(&checker, nullptr, bytes);
         return checker.err;
     }
-    enum fc_err err = fc_json_view_load(&arena, bytes, false, &checker.root, NULL);
+    enum fc_err err = fc_json_view_load(&arena, bytes, false, &checker.root, nullptr);
     if (err == FC_OK)
         visit_value(&checker, checker.root);
     fc_arena_finish(&arena);

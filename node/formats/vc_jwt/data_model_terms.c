@@ -48,7 +48,7 @@ static void write_outline(const struct fc_json_view *contexts, const struct fc_j
 
 static bool has_unmapped_type(const struct fc_ld_item *node)
 {
-    for (const struct fc_ld_name *type = node ? node->types : NULL; type; type = type->next)
+    for (const struct fc_ld_name *type = node ? node->types : nullptr; type; type = type->next)
         if (!fc_rdf_iri_ok(type->iri))
             return true;
     return false;
@@ -59,9 +59,9 @@ enum fc_err fc_data_model_check_terms(const struct fc_json_view *contexts,
 {
     const struct fc_ld_options options = {.context = fc_span_str(former_vocabulary),
                                           .load = load_context};
-    const struct fc_ld_items *items = NULL;
-    struct fc_ld *ld = NULL;
-    struct fc_buf outline = {0};
+    const struct fc_ld_items *items = nullptr;
+    struct fc_ld *ld = nullptr;
+    struct fc_buf outline = {};
     if (!has_inline_context(contexts))
         return FC_OK;
     write_outline(contexts, types, &outline);
@@ -69,7 +69,7 @@ enum fc_err fc_data_model_check_terms(const struct fc_json_view *contexts,
     if (err == FC_OK)
         err = fc_ld_create(&options, &ld);
     if (err == FC_OK)
-        err = fc_ld_expand(ld, fc_buf_span(&outline), NULL, &items);
+        err = fc_ld_expand(ld, fc_buf_span(&outline), nullptr, &items);
     if (err == FC_OK && has_unmapped_type(items->first))
         err = FC_E_GAP;
     fc_ld_destroy(ld);

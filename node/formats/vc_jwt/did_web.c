@@ -153,7 +153,7 @@ static struct fc_span take_until(struct fc_span *text, uint8_t separator)
 static bool read_did(struct fc_span text, struct location *out)
 {
     static const char method[] = "did:web:";
-    *out = (struct location){0};
+    *out = (struct location){};
     if (!fc_span_begins(text, fc_span_str(method)))
         return false;
     text = fc_span(text.data + strlen(method), text.len - strlen(method));
@@ -167,7 +167,7 @@ static bool read_did(struct fc_span text, struct location *out)
 static bool read_url(struct fc_span text, struct location *out, bool *covers_host)
 {
     static const char scheme[] = "https://";
-    *out = (struct location){0};
+    *out = (struct location){};
     *covers_host = false;
     if (text.len < strlen(scheme) ||
         strncasecmp((const char *)text.data, scheme, strlen(scheme)) != 0)
@@ -190,7 +190,7 @@ bool fc_did_web_scope(struct fc_span url, struct fc_did_web_scope *out)
     struct location location;
     bool covers_host = false;
     char text[sizeof location.host + sizeof ":65535" + sizeof location.path];
-    *out = (struct fc_did_web_scope){0};
+    *out = (struct fc_did_web_scope){};
     if (!read_did(url, &location) && !read_url(url, &location, &covers_host))
         return false;
     const size_t host_len =

@@ -11,7 +11,7 @@
 
 bool fc_public_key_is_usable(const struct fc_json_view *jwk)
 {
-    struct fc_did_key key = {0};
+    struct fc_did_key key = {};
     const bool usable = fc_did_jwk_key(jwk, &key) == FC_OK;
     fc_did_key_finish(&key);
     return usable;
@@ -51,7 +51,7 @@ static bool write_number(const EVP_PKEY *pkey, const char *parameter, const char
                          struct fc_buf *out)
 {
     uint8_t bytes[FC_JOSE_RSA_BITS_MAX / 8];
-    BIGNUM *number = NULL;
+    BIGNUM *number = nullptr;
     bool ok = EVP_PKEY_get_bn_param(pkey, parameter, &number) == 1;
     if (ok && width == 0)
         width = BN_num_bytes(number);
@@ -66,7 +66,7 @@ static bool write_point(const EVP_PKEY *pkey, struct fc_buf *out)
 {
     char group[64];
     const int width = (EVP_PKEY_get_bits(pkey) + 7) / 8;
-    if (EVP_PKEY_get_group_name(pkey, group, sizeof group, NULL) != 1)
+    if (EVP_PKEY_get_group_name(pkey, group, sizeof group, nullptr) != 1)
         return false;
     const char *curve = EC_curve_nid2nist(OBJ_sn2nid(group));
     if (!curve)
@@ -99,14 +99,14 @@ static bool write_members(const EVP_PKEY *pkey, struct fc_buf *out)
  * key. */
 static enum fc_err emit_pkey(const struct fc_public_keys *keys, const EVP_PKEY *pkey)
 {
-    struct fc_buf text = {0};
-    const struct fc_json_view *jwk = NULL;
+    struct fc_buf text = {};
+    const struct fc_json_view *jwk = nullptr;
     fc_buf_text(&text, "{");
     const bool written = pkey && write_members(pkey, &text);
     fc_buf_text(&text, "}");
     enum fc_err err = written ? fc_buf_check(&text) : FC_E_FORMAT;
     if (err == FC_OK)
-        err = fc_json_view_load(keys->arena, fc_buf_span(&text), true, &jwk, NULL);
+        err = fc_json_view_load(keys->arena, fc_buf_span(&text), true, &jwk, nullptr);
     if (err == FC_OK && !fc_public_key_is_usable(jwk))
         err = FC_E_FORMAT;
     fc_buf_finish(&text);
@@ -120,7 +120,7 @@ static enum fc_err emit_pkey(const struct fc_public_keys *keys, const EVP_PKEY *
 static enum fc_err emit_der(const struct fc_public_keys *keys, struct fc_span der)
 {
     const unsigned char *at = der.data;
-    EVP_PKEY *pkey = d2i_PUBKEY(NULL, &at, (long)der.len);
+    EVP_PKEY *pkey = d2i_PUBKEY(nullptr, &at, (long)der.len);
     const enum fc_err err = emit_pkey(keys, pkey);
     EVP_PKEY_free(pkey);
     return err;
@@ -131,7 +131,7 @@ static enum fc_err emit_der(const struct fc_public_keys *keys, struct fc_span de
 static enum fc_err emit_did_key(const struct fc_public_keys *keys, enum fc_err err,
                                 struct fc_did_key *key)
 {
-    struct fc_buf der = {0};
+    struct fc_buf der = {};
     if (err == FC_OK)
         err = fc_jose_key_write_der(key->key, &der);
     if (err == FC_OK)
@@ -146,7 +146,7 @@ static enum fc_err emit_did_key(const struct fc_public_keys *keys, enum fc_err e
 enum fc_err fc_public_keys_of_did(const struct fc_public_keys *keys, const char *did)
 {
     struct fc_did_key key;
-    const enum fc_err err = fc_did_self_key(did, NULL, &key);
+    const enum fc_err err = fc_did_self_key(did, nullptr, &key);
     return emit_did_key(keys, err, &key);
 }
 
@@ -160,8 +160,8 @@ static bool contains(struct fc_span file, const char *text)
 static enum fc_err read_certificate(const struct fc_public_keys *keys, struct fc_span der)
 {
     const unsigned char *at = der.data;
-    X509 *certificate = d2i_X509(NULL, &at, (long)der.len);
-    const enum fc_err err = emit_pkey(keys, certificate ? X509_get0_pubkey(certificate) : NULL);
+    X509 *certificate = d2i_X509(nullptr, &at, (long)der.len);
+    const enum fc_err err = emit_pkey(keys, certificate ? X509_get0_pubkey(certificate) : nullptr);
     X509_free(certificate);
     return err;
 }
@@ -174,8 +174,8 @@ static enum fc_err read_pem(const struct fc_public_keys *keys, struct fc_span fi
         return refuse_key(keys, FC_E_REVOKED);
     BIO *bio = BIO_new_mem_buf(file.data, file.len < INT_MAX ? (int)file.len : INT_MAX);
     enum fc_err err = bio ? FC_OK : FC_E_NOMEM;
-    char *type = NULL, *header = NULL;
-    unsigned char *der = NULL;
+    char *type = nullptr, *header = nullptr;
+    unsigned char *der = nullptr;
     long len = 0;
     bool has_block = false, is_certificate = false;
     while (err == FC_OK && !is_certificate && PEM_read_bio(bio, &type, &header, &der, &len) == 1) {
@@ -201,7 +201,7 @@ static enum fc_err read_pem(const struct fc_public_keys *keys, struct fc_span fi
 
 static enum fc_err read_jwk(const struct fc_public_keys *keys, const struct fc_json_view *jwk)
 {
-    struct fc_did_key key = {0};
+    struct fc_did_key key = {};
     const enum fc_err err = fc_did_jwk_key(jwk, &key);
     return emit_did_key(keys, err, &key);
 }
@@ -224,7 +224,7 @@ static bool has_private_key(const struct fc_json_view *method)
         if (fc_json_view_get(method, names[i]))
             return true;
     /* "d" is the private part of a JWK. */
-    return fc_json_view_get(fc_json_view_get(method, "publicKeyJwk"), "d") != NULL;
+    return fc_json_view_get(fc_json_view_get(method, "publicKeyJwk"), "d") != nullptr;
 }
 
 /* A DID document whose keys are being read. */
@@ -281,8 +281,8 @@ enum fc_err fc_public_keys_of_file(const struct fc_public_keys *keys, struct fc_
 {
     static const char expected[] =
         "expected a DID document, a JWK, a JWK set, or a public key or certificate in PEM";
-    const struct fc_json_view *root = NULL;
-    struct fc_error syntax = {0};
+    const struct fc_json_view *root = nullptr;
+    struct fc_error syntax = {};
     const enum fc_err err = fc_json_view_load(keys->arena, file, true, &root, &syntax);
     if (err == FC_E_NOMEM)
         return err;

@@ -11,22 +11,22 @@ static void set_key_verdict(struct fc_credential *credential, enum fc_err err,
 {
     enum fc_credential_state unverifiable = FC_CREDENTIAL_NOT_VERIFIABLE;
     if (err == FC_E_MISSING && signer->key_id)
-        fc_verdict(credential, unverifiable, FC_CREDENTIAL_KEY_MISSING, signer->key_id, NULL);
+        fc_verdict(credential, unverifiable, FC_CREDENTIAL_KEY_MISSING, signer->key_id, nullptr);
     else if (err == FC_E_MISSING)
-        fc_verdict(credential, unverifiable, FC_CREDENTIAL_KEY_UNNAMED, NULL, NULL);
+        fc_verdict(credential, unverifiable, FC_CREDENTIAL_KEY_UNNAMED, nullptr, nullptr);
     else if (err == FC_E_DENIED)
         fc_verdict(credential, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_KEY_NOT_ALLOWED, signer->did,
-                   NULL);
+                   nullptr);
     else if (err == FC_E_ARG)
-        fc_verdict(credential, unverifiable, FC_CREDENTIAL_KEY_NOT_ALLOWED, signer->did, NULL);
+        fc_verdict(credential, unverifiable, FC_CREDENTIAL_KEY_NOT_ALLOWED, signer->did, nullptr);
     else if (err == FC_E_REVOKED)
-        fc_verdict(credential, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_KEY_DISCLOSED, NULL, NULL);
+        fc_verdict(credential, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_KEY_DISCLOSED, nullptr, nullptr);
     else if (err == FC_E_BOUND)
-        fc_verdict(credential, unverifiable, FC_CREDENTIAL_KEY_SIZE, NULL, NULL);
+        fc_verdict(credential, unverifiable, FC_CREDENTIAL_KEY_SIZE, nullptr, nullptr);
     else if (err == FC_E_JSON)
-        fc_verdict(credential, unverifiable, FC_CREDENTIAL_DID_INVALID, signer->did, NULL);
+        fc_verdict(credential, unverifiable, FC_CREDENTIAL_DID_INVALID, signer->did, nullptr);
     else
-        fc_verdict(credential, unverifiable, FC_CREDENTIAL_KEY_KIND, NULL, NULL);
+        fc_verdict(credential, unverifiable, FC_CREDENTIAL_KEY_KIND, nullptr, nullptr);
 }
 
 /* Resolves a DID. If its document is missing or disputed, sets the verdict and returns FC_OK. */
@@ -42,7 +42,7 @@ static enum fc_err find_document(const struct fc_credential_resolver *resolver, 
         return err;
     fc_verdict(credential, FC_CREDENTIAL_NOT_VERIFIABLE,
                err == FC_E_MISSING ? FC_CREDENTIAL_DID_MISSING : FC_CREDENTIAL_DID_DISPUTED, did,
-               NULL);
+               nullptr);
     return FC_OK;
 }
 
@@ -50,7 +50,7 @@ void fc_signer_verify_certificates(const struct fc_credential_resolver *resolver
                                    const struct fc_certificates *certificates,
                                    const struct fc_did_key *key, struct fc_credential *credential)
 {
-    fc_certificates_verify(certificates, key->key, resolver ? resolver->roots : NULL,
+    fc_certificates_verify(certificates, key->key, resolver ? resolver->roots : nullptr,
                            resolver ? resolver->now_ms : 0, &credential->chain);
 }
 
@@ -58,10 +58,10 @@ enum fc_err fc_signer_key(const struct fc_credential_resolver *resolver,
                           const struct fc_signer *signer, struct fc_credential *credential,
                           struct fc_did_key *key)
 {
-    struct fc_buf document = {0};
+    struct fc_buf document = {};
     bool found = false;
     enum fc_err err;
-    *key = (struct fc_did_key){0};
+    *key = (struct fc_did_key){};
     /* The key is one that the caller pinned, one encoded in the DID itself (did:key, did:jwk), or
      * one from the DID document. `vouched` says that it is known to belong to the DID, and `listed`
      * that the governors list it for a trusted issuer. */
@@ -114,11 +114,11 @@ enum fc_err fc_signer_check(const struct fc_did_key *key, enum fc_jose_alg alg,
     if (err == FC_E_NOMEM)
         return err;
     if (err == FC_OK)
-        fc_verdict(credential, FC_CREDENTIAL_VERIFIED, FC_CREDENTIAL_NO_CODE, NULL, NULL);
+        fc_verdict(credential, FC_CREDENTIAL_VERIFIED, FC_CREDENTIAL_NO_CODE, nullptr, nullptr);
     else if (err == FC_E_DENIED)
         fc_verdict(credential, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_ALGORITHM_MISFIT,
-                   credential->algorithm, NULL);
+                   credential->algorithm, nullptr);
     else
-        fc_verdict(credential, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_BYTES_DIFFER, NULL, NULL);
+        fc_verdict(credential, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_BYTES_DIFFER, nullptr, nullptr);
     return FC_OK;
 }

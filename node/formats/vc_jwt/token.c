@@ -19,15 +19,15 @@ static enum fc_err load_part(struct fc_arena *arena, struct fc_span part, struct
 {
     enum fc_err err = fc_base64url_decode(part, bytes);
     if (err == FC_OK)
-        err = fc_json_view_load(arena, fc_buf_span(bytes), true, json, NULL);
+        err = fc_json_view_load(arena, fc_buf_span(bytes), true, json, nullptr);
     return err == FC_OK && !fc_json_view_is_object(*json) ? FC_E_JSON : err;
 }
 
 enum fc_err fc_token_open(struct fc_span text, struct fc_vc_token *token)
 {
-    struct fc_buf header = {0};
+    struct fc_buf header = {};
     enum fc_err err = FC_E_JSON;
-    *token = (struct fc_vc_token){0};
+    *token = (struct fc_vc_token){};
     if (!fc_jwt_split(text, &token->jwt))
         return err;
     err = load_part(&token->arena, token->jwt.header, &header, &token->header);
@@ -48,7 +48,7 @@ enum fc_err fc_token_open(struct fc_span text, struct fc_vc_token *token)
         token->statement = vp;
     else
         token->statement = token->payload;
-    token->presentation = fc_json_view_get(token->statement, "verifiableCredential") != NULL ||
+    token->presentation = fc_json_view_get(token->statement, "verifiableCredential") != nullptr ||
                           fc_member_has_type(token->statement, "VerifiablePresentation");
     return FC_OK;
 }
@@ -76,7 +76,7 @@ static const char *issuer_of(const struct fc_vc_token *token, bool *issuers_diff
         fc_token_id(fc_json_view_get(token->payload, "iss")),
         fc_token_id(fc_json_view_get(token->header, "iss")),
     };
-    const char *issuer = NULL;
+    const char *issuer = nullptr;
     *issuers_differ = false;
     for (size_t i = 0; i < sizeof claimed / sizeof claimed[0]; i++) {
         if (issuer && claimed[i] && strcmp(issuer, claimed[i]) != 0)
@@ -139,7 +139,7 @@ static bool check_type(const struct fc_vc_token *token, const char *name,
         return true;
     snprintf(shown, sizeof shown, "%s: ", name);
     fc_verdict_copy(shown + strlen(shown), sizeof shown - strlen(shown), type ? type : "?");
-    fc_verdict(credential, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_TOKEN_TYPE, shown, NULL);
+    fc_verdict(credential, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_TOKEN_TYPE, shown, nullptr);
     return false;
 }
 
@@ -154,16 +154,18 @@ static bool check_header(const struct fc_vc_token *token, enum fc_jose_alg *alg,
     fc_verdict_copy(credential->algorithm, sizeof credential->algorithm, name);
     if (!name || strcasecmp(name, "none") == 0 || token->jwt.signature.len == 0) {
         fc_verdict(credential, FC_CREDENTIAL_WRONG,
-                   name ? FC_CREDENTIAL_TOKEN_BARE : FC_CREDENTIAL_TOKEN_NO_ALGORITHM, name, NULL);
+                   name ? FC_CREDENTIAL_TOKEN_BARE : FC_CREDENTIAL_TOKEN_NO_ALGORITHM, name,
+                   nullptr);
         return false;
     }
     if (fc_json_view_get(token->header, "crit") || fc_json_view_get(token->header, "b64")) {
-        fc_verdict(credential, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_EXTENSIONS, NULL, NULL);
+        fc_verdict(credential, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_EXTENSIONS, nullptr,
+                   nullptr);
         return false;
     }
     if (*alg == 0)
         fc_verdict(credential, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_ALGORITHM_UNKNOWN, name,
-                   NULL);
+                   nullptr);
     return *alg != 0 && check_type(token, "typ", credential) &&
            check_type(token, "cty", credential);
 }
@@ -189,13 +191,13 @@ void fc_token_asked(const struct fc_json_view *payload, const struct fc_credenti
 {
     const struct fc_json_view *aud = fc_json_view_get(payload, "aud");
     const struct fc_json_view *nonce = fc_json_view_get(payload, "nonce");
-    const char *wrong = NULL;
+    const char *wrong = nullptr;
     if (asked->domain && !has_text(aud, asked->domain))
         wrong = "aud";
     else if (asked->challenge && !has_text(nonce, asked->challenge))
         wrong = "nonce";
     if (wrong && credential->state == FC_CREDENTIAL_VERIFIED)
-        fc_verdict(credential, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_TOKEN_ASKED, wrong, NULL);
+        fc_verdict(credential, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_TOKEN_ASKED, wrong, nullptr);
 }
 
 /* Certificates in the header override those attached to the key; a mere URL does not. */
@@ -218,9 +220,9 @@ static enum fc_err verify_signature(const struct fc_vc_token *token,
     /* The signed bytes are "header.payload", as they stand in the token. */
     struct fc_span input =
         fc_span(token->jwt.header.data, token->jwt.header.len + 1 + token->jwt.payload.len);
-    struct fc_buf signature = {0};
-    struct fc_certificates certificates = {0};
-    struct fc_did_key key = {0};
+    struct fc_buf signature = {};
+    struct fc_certificates certificates = {};
+    struct fc_did_key key = {};
 
     enum fc_err err = fc_base64url_decode(token->jwt.signature, &signature);
     if (err == FC_E_FORMAT) { /* go on with an empty signature, which fails to verify */
@@ -262,15 +264,15 @@ enum fc_err fc_token_judge(struct fc_vc_token *token, const struct fc_credential
         return FC_OK;
 
     if (issuers_differ)
-        fc_verdict(credential, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_ISSUERS_DIFFER, NULL, NULL);
+        fc_verdict(credential, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_ISSUERS_DIFFER, nullptr, nullptr);
     else if (!token->did || strncmp(token->did, "did:", 4) != 0)
-        fc_verdict(credential, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_ISSUER_NO_DID, NULL,
-                   NULL);
+        fc_verdict(credential, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_ISSUER_NO_DID, nullptr,
+                   nullptr);
     else if (issuer && strcmp(issuer, token->did) != 0)
         fc_verdict(credential, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_SIGNER_NOT_ISSUER, token->did,
-                   NULL);
+                   nullptr);
     else if (!issuer && !token->presentation)
-        fc_verdict(credential, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_ISSUER_MISSING, NULL, NULL);
+        fc_verdict(credential, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_ISSUER_MISSING, nullptr, nullptr);
     else
         return verify_signature(token, resolver, alg, credential);
     return FC_OK;

@@ -22,7 +22,7 @@ const char *fc_credential_state_name(enum fc_credential_state state)
 
 const char *fc_chain_state_name(enum fc_chain_state state)
 {
-    static const char *const names[] = {NULL,      "not checked", "trusted",   "not trusted",
+    static const char *const names[] = {nullptr,   "not checked", "trusted",   "not trusted",
                                         "expired", "another key", "unreadable"};
     return names[state];
 }
@@ -31,13 +31,13 @@ const char *fc_chain_state_name(enum fc_chain_state state)
  * reason. */
 const char *fc_standing_state_name(enum fc_standing_state state)
 {
-    static const char *const names[] = {NULL, "valid", "unknown", "suspended", "revoked"};
+    static const char *const names[] = {nullptr, "valid", "unknown", "suspended", "revoked"};
     return names[state];
 }
 
 const char *fc_standing_gap_name(enum fc_standing_gap gap)
 {
-    static const char *const names[FC_STANDING_GAPS] = {NULL,     "MISSING",   "FORM",  "SIGNER",
+    static const char *const names[FC_STANDING_GAPS] = {nullptr,  "MISSING",   "FORM",  "SIGNER",
                                                         "PERIOD", "UNVOUCHED", "PLACE", "MANY"};
     return names[gap];
 }
@@ -54,27 +54,27 @@ void fc_verdict_copy(char *out, size_t size, const char *text)
 static const struct {
     const char *name, *text, *about[FC_CREDENTIAL_ABOUT_MAX];
 } codes[FC_CREDENTIAL_CODES] = {
-    [FC_CREDENTIAL_NO_CODE] = {NULL, "", {NULL}},
-    [FC_CREDENTIAL_BARE] = {"BARE", "it has no signature of its own", {NULL}},
+    [FC_CREDENTIAL_NO_CODE] = {nullptr, "", {nullptr}},
+    [FC_CREDENTIAL_BARE] = {"BARE", "it has no signature of its own", {nullptr}},
     [FC_CREDENTIAL_PART_BARE] = {"PART_BARE",
                                  "a credential in it has no signature of its own",
-                                 {NULL}},
+                                 {nullptr}},
     [FC_CREDENTIAL_TOKEN_BARE] = {"TOKEN_BARE",
                                   "a JWT without a signature (alg {})",
                                   {"algorithm"}},
     [FC_CREDENTIAL_TOKEN_NO_ALGORITHM] = {"TOKEN_NO_ALGORITHM",
                                           "a JWT without a signature (alg is missing)",
-                                          {NULL}},
-    [FC_CREDENTIAL_TOKEN_UNREADABLE] = {"TOKEN_UNREADABLE", "a JWT that cannot be read", {NULL}},
+                                          {nullptr}},
+    [FC_CREDENTIAL_TOKEN_UNREADABLE] = {"TOKEN_UNREADABLE", "a JWT that cannot be read", {nullptr}},
     [FC_CREDENTIAL_TOKEN_TYPE] = {"TOKEN_TYPE",
                                   "a JWT of type {}, which is no credential type",
                                   {"type"}},
     [FC_CREDENTIAL_TOKEN_CLAIM] = {"TOKEN_CLAIM",
                                    "an SD-JWT with a claim that is not part of what was signed",
-                                   {NULL}},
+                                   {nullptr}},
     [FC_CREDENTIAL_TOKEN_HASH] = {"TOKEN_HASH",
                                   "an SD-JWT whose claims are not hashed with SHA-256",
-                                  {NULL}},
+                                  {nullptr}},
     [FC_CREDENTIAL_TOKEN_ASKED] = {"TOKEN_ASKED",
                                    "a JWT whose \"{}\" is not what was asked for",
                                    {"member"}},
@@ -84,17 +84,17 @@ static const struct {
     [FC_CREDENTIAL_TOKENS_MANY] = {"TOKENS_MANY",
                                    "more than {} JWTs, or wrapped more than {} times",
                                    {"tokens", "wraps"}},
-    [FC_CREDENTIAL_VALUES_MANY] = {"VALUES_MANY", "it has too many values", {NULL}},
+    [FC_CREDENTIAL_VALUES_MANY] = {"VALUES_MANY", "it has too many values", {nullptr}},
     [FC_CREDENTIAL_LARGE] = {"LARGE", "larger than {} bytes", {"bytes"}},
     [FC_CREDENTIAL_ASKED_BARE] = {"ASKED_BARE",
                                   "it is not signed by its presenter, as was asked for",
-                                  {NULL}},
+                                  {nullptr}},
     [FC_CREDENTIAL_ENVELOPE] = {"ENVELOPE", "its envelope type {} is not known here", {"type"}},
     [FC_CREDENTIAL_DATE] = {"DATE", "its \"{}\" is no date-time value", {"member"}},
     [FC_CREDENTIAL_EXTENSIONS] =
         {"EXTENSIONS",
          "its header requires extensions (crit, b64) that are not known here",
-         {NULL}},
+         {nullptr}},
     [FC_CREDENTIAL_ALGORITHM_UNKNOWN] =
         {"ALGORITHM_UNKNOWN",
          "signed with {}: only EdDSA, ES256-512, PS256-512 and RS256-512 are supported",
@@ -105,11 +105,11 @@ static const struct {
     [FC_CREDENTIAL_ALGORITHM_MISFIT] = {"ALGORITHM_MISFIT",
                                         "{} does not go with this key type",
                                         {"algorithm"}},
-    [FC_CREDENTIAL_ISSUERS_DIFFER] = {"ISSUERS_DIFFER", "it names more than one issuer", {NULL}},
+    [FC_CREDENTIAL_ISSUERS_DIFFER] = {"ISSUERS_DIFFER", "it names more than one issuer", {nullptr}},
     [FC_CREDENTIAL_ISSUER_MISSING] = {"ISSUER_MISSING",
                                       "a credential that names no issuer",
-                                      {NULL}},
-    [FC_CREDENTIAL_ISSUER_NO_DID] = {"ISSUER_NO_DID", "its issuer has no DID as its id", {NULL}},
+                                      {nullptr}},
+    [FC_CREDENTIAL_ISSUER_NO_DID] = {"ISSUER_NO_DID", "its issuer has no DID as its id", {nullptr}},
     [FC_CREDENTIAL_SIGNER_NOT_ISSUER] = {"SIGNER_NOT_ISSUER",
                                          "signed by {}, which is not its issuer",
                                          {"did"}},
@@ -124,21 +124,21 @@ static const struct {
     [FC_CREDENTIAL_KEY_UNNAMED] =
         {"KEY_UNNAMED",
          "no key id is given, and the stored DID document has no key that applies by default",
-         {NULL}},
+         {nullptr}},
     [FC_CREDENTIAL_KEY_NOT_ALLOWED] = {"KEY_NOT_ALLOWED",
                                        "{} does not let this key sign such statements",
                                        {"did"}},
     [FC_CREDENTIAL_KEY_DISCLOSED] = {"KEY_DISCLOSED",
                                      "the key's secret half is published with it",
-                                     {NULL}},
+                                     {nullptr}},
     [FC_CREDENTIAL_KEY_SIZE] =
         {"KEY_SIZE",
          "the key size is not taken as valid: RSA keys must have 2,048 to 8,192 bits",
-         {NULL}},
-    [FC_CREDENTIAL_KEY_KIND] = {"KEY_KIND", "the key type is not known here", {NULL}},
+         {nullptr}},
+    [FC_CREDENTIAL_KEY_KIND] = {"KEY_KIND", "the key type is not known here", {nullptr}},
     [FC_CREDENTIAL_BYTES_DIFFER] = {"BYTES_DIFFER",
                                     "the signature is not that key's signature of this document",
-                                    {NULL}},
+                                    {nullptr}},
     [FC_CREDENTIAL_PROOF_GRAPH] =
         {"PROOF_GRAPH",
          "its proof ({}) signs a canonical RDF graph, which is not computed here",
@@ -146,14 +146,14 @@ static const struct {
     [FC_CREDENTIAL_PROOF_UNTYPED] =
         {"PROOF_UNTYPED",
          "its proof (of unknown type) signs a canonical RDF graph, which is not computed here",
-         {NULL}},
+         {nullptr}},
     [FC_CREDENTIAL_PROOF_KIND] = {"PROOF_KIND", "its proof type ({}) is not known here", {"proof"}},
     [FC_CREDENTIAL_PROOF_MEMBER] = {"PROOF_MEMBER",
                                     "its proof's \"{}\" is missing or invalid",
                                     {"member"}},
     [FC_CREDENTIAL_PROOF_FORM] = {"PROOF_FORM",
                                   "it has no canonical form for a proof to sign",
-                                  {NULL}},
+                                  {nullptr}},
     [FC_CREDENTIAL_PROOF_CONTEXT] =
         {"PROOF_CONTEXT",
          "its proof depends on the context {}, which this node does not have: put the exact "
@@ -187,7 +187,7 @@ const char *fc_credential_code_name(enum fc_credential_code code)
  * there is no such argument. */
 const char *fc_credential_about_name(enum fc_credential_code code, unsigned at)
 {
-    return at < FC_CREDENTIAL_ABOUT_MAX ? codes[code].about[at] : NULL;
+    return at < FC_CREDENTIAL_ABOUT_MAX ? codes[code].about[at] : nullptr;
 }
 
 /* Writes the code's message to `credential->why`, with the arguments from `credential->about`

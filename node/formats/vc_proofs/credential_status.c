@@ -31,7 +31,7 @@ static bool parse_status_entry(const char *text, struct status_entry *entry)
     /* An index that starts with "-" is unknown. So is one of more than 18 digits, which no list is
      * long enough for. */
     entry->index =
-        parts[1][0] == '-' || strlen(parts[1]) > 18 ? UINT64_MAX : strtoull(parts[1], NULL, 10);
+        parts[1][0] == '-' || strlen(parts[1]) > 18 ? UINT64_MAX : strtoull(parts[1], nullptr, 10);
     entry->list = parts[2];
     entry->issuer = parts[3];
     return true;
@@ -117,7 +117,7 @@ static enum fc_err find_list(struct fc_standing_lists *lists, const struct statu
                              const struct fc_status_list **found)
 {
     size_t at = 0;
-    *found = NULL;
+    *found = nullptr;
     while (at < lists->count && (strcmp(lists->cached[at].list, entry->list) != 0 ||
                                  strcmp(lists->cached[at].issuer, entry->issuer) != 0))
         at++;
@@ -184,7 +184,7 @@ enum fc_err fc_standing_judge(struct fc_standing_lists *lists, const struct fc_d
     struct fc_standing worst = {.state = FC_STANDING_NONE};
     begin_document(lists);
     for (uint32_t i = 0; i < count; i++) {
-        const struct fc_status_list *list = NULL;
+        const struct fc_status_list *list = nullptr;
         struct status_entry entry = {.list = ""};
         if (facts[i].field != FC_FIELD_STATUS)
             continue;
@@ -212,7 +212,7 @@ enum fc_err fc_standing_check(const struct fc_standing_source *source, struct fc
                               struct fc_credential *out)
 {
     struct fc_document description;
-    enum fc_err err = fc_document_show(document, &description, NULL, NULL);
+    enum fc_err err = fc_document_show(document, &description, nullptr, nullptr);
     if (err != FC_OK)
         return err == FC_E_NOMEM ? err : FC_OK;
     struct fc_standing_lists *lists = fc_standing_create(source);

@@ -16,8 +16,8 @@ static const struct fc_suite suites[] = {
     {"DataIntegrityProof", "ecdsa-jcs-2019", FC_SUITE_ECDSA, false},
     {"DataIntegrityProof", "eddsa-rdfc-2022", FC_SUITE_EDDSA, true},
     {"DataIntegrityProof", "ecdsa-rdfc-2019", FC_SUITE_ECDSA, true},
-    {"Ed25519Signature2020", NULL, FC_SUITE_EDDSA, true},
-    {"JsonWebSignature2020", NULL, FC_SUITE_JWS, true},
+    {"Ed25519Signature2020", nullptr, FC_SUITE_EDDSA, true},
+    {"JsonWebSignature2020", nullptr, FC_SUITE_JWS, true},
 };
 
 const struct fc_suite *fc_suite_of(const struct fc_json_view *proof)
@@ -25,12 +25,12 @@ const struct fc_suite *fc_suite_of(const struct fc_json_view *proof)
     const struct fc_json_view *type = fc_json_view_get(proof, "type");
     const struct fc_json_view *name = fc_json_view_get(proof, "cryptosuite");
     if (type && type->kind == FC_JSON_ARRAY) /* it may be an array of one type */
-        type = type->count == 1 ? type->first : NULL;
+        type = type->count == 1 ? type->first : nullptr;
     for (size_t i = 0; type && i < sizeof suites / sizeof suites[0]; i++)
         if (fc_json_view_is(type, suites[i].type) &&
             (!suites[i].name || (name && fc_json_view_is(name, suites[i].name))))
             return &suites[i];
-    return NULL;
+    return nullptr;
 }
 
 /* -- previous proofs --------------------------------------------------------------------------- */
@@ -43,7 +43,7 @@ static const struct fc_json_view *find_proof(const struct fc_proofs *verifier,
         if (proof_id && proof_id->kind == FC_JSON_TEXT && fc_span_eq(proof_id->text, id->text))
             return verifier->proofs[i];
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Sets `*document` to the document as `proof` signed it. All proofs are removed, except those that
@@ -78,7 +78,7 @@ static enum fc_err strip_proofs(struct fc_proofs *verifier, const struct fc_json
 
 static enum fc_err canonical_json(const struct fc_json_view *value, struct fc_buf *out)
 {
-    return fc_jcs_write_view(value, out, NULL);
+    return fc_jcs_write_view(value, out, nullptr);
 }
 
 static enum fc_err append_hash(struct fc_span text, bool sha384, struct fc_buf *out)
@@ -97,7 +97,7 @@ static enum fc_err append_hash(struct fc_span text, bool sha384, struct fc_buf *
 /* Returns FC_OK if the two values have the same canonical form, and FC_E_DENIED if not. */
 static enum fc_err check_equal(const struct fc_json_view *a, const struct fc_json_view *b)
 {
-    struct fc_buf a_text = {0}, b_text = {0};
+    struct fc_buf a_text = {}, b_text = {};
     enum fc_err err = canonical_json(a, &a_text);
     if (err == FC_OK)
         err = canonical_json(b, &b_text);
@@ -130,7 +130,7 @@ static enum fc_err apply_proof_context(struct fc_proofs *verifier, const struct 
         enum fc_err err = document_item ? check_equal(proof_item, document_item) : FC_E_DENIED;
         if (err != FC_OK)
             return err;
-        document_item = document_context->kind == FC_JSON_ARRAY ? document_item->next : NULL;
+        document_item = document_context->kind == FC_JSON_ARRAY ? document_item->next : nullptr;
         if (!is_array)
             break;
     }
@@ -159,7 +159,7 @@ static enum fc_err append_value_hash(struct fc_proofs *verifier, const struct fc
                                              .work_max = GRAPH_STEPS_MAX / verifier->count,
                                              .limit = &verifier->limit,
                                              .approximation = &verifier->approximation};
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     enum fc_err err = suite->signs_rdf ? fc_graph_canonical(value, &options, &text, &verifier->gap)
                                        : canonical_json(value, &text);
     if (err == FC_OK)
@@ -210,7 +210,7 @@ enum fc_err fc_suite_document_hash(struct fc_proofs *verifier, const struct fc_s
                                    const struct fc_json_view *proof, bool sha384,
                                    struct fc_buf *out)
 {
-    const struct fc_json_view *document = NULL;
+    const struct fc_json_view *document = nullptr;
     enum fc_err err = strip_proofs(verifier, proof, &document);
     if (err == FC_OK && !suite->signs_rdf)
         err = apply_proof_context(verifier, proof, &document);
@@ -222,7 +222,7 @@ enum fc_err fc_suite_document_hash(struct fc_proofs *verifier, const struct fc_s
 enum fc_err fc_suite_signed_bytes(struct fc_proofs *verifier, const struct fc_suite *suite,
                                   const struct fc_json_view *proof, bool sha384, struct fc_buf *out)
 {
-    const struct fc_json_view *options = NULL;
+    const struct fc_json_view *options = nullptr;
     enum fc_err err = read_options(verifier, suite, proof, &options);
     if (err == FC_OK)
         err = append_value_hash(verifier, suite, options, false, sha384, out);

@@ -34,12 +34,14 @@ static bool check_header(const struct fc_json_view *header, struct detached *jws
      * is supported. */
     if (!is_unencoded || fc_json_view_count(extensions) != 1 || !extension ||
         strcmp(extension, "b64") != 0)
-        fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_EXTENSIONS, NULL, NULL);
+        fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_EXTENSIONS, nullptr,
+                   nullptr);
     else if (!name)
-        fc_verdict(verdict, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_TOKEN_NO_ALGORITHM, NULL, NULL);
+        fc_verdict(verdict, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_TOKEN_NO_ALGORITHM, nullptr,
+                   nullptr);
     else if (!jws->alg)
         fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_ALGORITHM_UNKNOWN, name,
-                   NULL);
+                   nullptr);
     else
         return true;
     return false;
@@ -49,8 +51,8 @@ static bool check_header(const struct fc_json_view *header, struct detached *jws
 static enum fc_err split_jws(struct fc_span text, struct fc_arena *arena, struct detached *jws,
                              const struct fc_json_view **header)
 {
-    struct fc_buf json = {0};
-    const uint8_t *dots = text.len ? memmem(text.data, text.len, "..", 2) : NULL;
+    struct fc_buf json = {};
+    const uint8_t *dots = text.len ? memmem(text.data, text.len, "..", 2) : nullptr;
     if (!dots)
         return FC_E_FORMAT;
     jws->header = fc_span(text.data, (size_t)(dots - text.data));
@@ -59,7 +61,7 @@ static enum fc_err split_jws(struct fc_span text, struct fc_arena *arena, struct
     if (err == FC_OK)
         err = fc_base64url_decode(jws->header, &json);
     if (err == FC_OK)
-        err = fc_json_view_load(arena, fc_buf_span(&json), true, header, NULL);
+        err = fc_json_view_load(arena, fc_buf_span(&json), true, header, nullptr);
     fc_buf_finish(&json);
     if (err == FC_OK || err == FC_E_NOMEM)
         return err;
@@ -70,7 +72,7 @@ static enum fc_err split_jws(struct fc_span text, struct fc_arena *arena, struct
 static enum fc_err try_payload(const struct detached *jws, const struct fc_did_key *key,
                                struct fc_span payload, struct fc_credential *verdict)
 {
-    struct fc_buf input = {0};
+    struct fc_buf input = {};
     fc_buf_append(&input, jws->header.data, jws->header.len);
     fc_buf_append(&input, ".", 1);
     fc_buf_append(&input, payload.data, payload.len);
@@ -95,7 +97,8 @@ static enum fc_err try_subject(const struct fc_proofs *verifier, const struct de
     enum fc_err err = try_payload(jws, key, hash->text, verdict);
     *matched = err == FC_OK && verdict->state == FC_CREDENTIAL_VERIFIED;
     if (*matched)
-        fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_PART, "hash", NULL);
+        fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_PART, "hash",
+                   nullptr);
     return err;
 }
 
@@ -109,7 +112,7 @@ static enum fc_err try_payloads(struct fc_proofs *verifier, const struct fc_suit
 {
     enum { HASH_BYTES = 32 };
     char digits[2 * HASH_BYTES + 1];
-    struct fc_buf hashes = {0};
+    struct fc_buf hashes = {};
     bool done;
     enum fc_err err = try_subject(verifier, jws, key, verdict, &done);
     if (err != FC_OK || done)
@@ -132,7 +135,7 @@ static enum fc_err try_payloads(struct fc_proofs *verifier, const struct fc_suit
         const struct fc_credential_asked *asked = &verifier->asked;
         if (verdict->state == FC_CREDENTIAL_VERIFIED && (asked->domain || asked->challenge))
             fc_verdict(verdict, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_PROOF_MEMBER,
-                       asked->domain ? "domain" : "challenge", NULL);
+                       asked->domain ? "domain" : "challenge", nullptr);
     }
     fc_buf_finish(&hashes);
     return err;
@@ -144,12 +147,12 @@ enum fc_err fc_proofs_check_jws(struct fc_proofs *verifier, const struct fc_suit
 {
     const struct fc_json_view *value = fc_json_view_get(proof, "jws");
     struct detached jws = {.alg = 0};
-    struct fc_arena arena = {0};
-    const struct fc_json_view *header = NULL;
+    struct fc_arena arena = {};
+    const struct fc_json_view *header = nullptr;
     bool is_text = value && value->kind == FC_JSON_TEXT;
     enum fc_err err = is_text ? split_jws(value->text, &arena, &jws, &header) : FC_E_FORMAT;
     if (err == FC_E_FORMAT) {
-        fc_verdict(verdict, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_PROOF_MEMBER, "jws", NULL);
+        fc_verdict(verdict, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_PROOF_MEMBER, "jws", nullptr);
         err = FC_OK;
     } else if (err == FC_OK && check_header(header, &jws, verdict)) {
         err = try_payloads(verifier, suite, proof, &jws, key, verdict);

@@ -27,7 +27,7 @@ static enum fc_err load_context(void *ctx, struct fc_span address, struct fc_buf
     const struct reader *reader = ctx;
     bool approximate = false;
     enum fc_err err = reader->built_in_contexts
-                          ? fc_contexts_find(NULL, address, text)
+                          ? fc_contexts_find(nullptr, address, text)
                           : fc_contexts_find_for_proof(address, text, &approximate);
     if (err == FC_E_MISSING || err == FC_E_CORRUPT)
         return fail_with_name(reader, address, err == FC_E_MISSING ? FC_E_UNKNOWN : err);
@@ -82,13 +82,13 @@ static enum fc_err read_statements(struct reader *reader, struct fc_span text,
 {
     const struct fc_ld_options options = {.ctx = reader,
                                           .load = load_context,
-                                          .odd =
-                                              reader->reject_undefined ? refuse_diagnostic : NULL};
-    struct fc_ld *ld = NULL;
+                                          .odd = reader->reject_undefined ? refuse_diagnostic
+                                                                          : nullptr};
+    struct fc_ld *ld = nullptr;
     bool more = true;
     enum fc_err err = fc_ld_create(&options, &ld);
     if (err == FC_OK)
-        fc_ld_open(ld, text, NULL);
+        fc_ld_open(ld, text, nullptr);
     while (err == FC_OK && more)
         err = fc_ld_next(ld, add_statement, reader, &more);
     if (err == FC_E_BOUND && ld)
@@ -106,8 +106,8 @@ enum fc_err fc_graph_canonical(const struct fc_json_view *document,
                             .approximation = options->approximation,
                             .reject_undefined = options->reject_undefined,
                             .built_in_contexts = options->built_in_contexts};
-    struct fc_buf text = {0};
-    struct fc_error unused = {0}, *limit = options->limit ? options->limit : &unused;
+    struct fc_buf text = {};
+    struct fc_error unused = {}, *limit = options->limit ? options->limit : &unused;
     size_t before = out->len;
 
     fc_json_view_write(document, &text);
@@ -118,7 +118,8 @@ enum fc_err fc_graph_canonical(const struct fc_json_view *document,
         err = read_statements(&reader, fc_buf_span(&text), limit);
     if (err == FC_OK) {
         fc_rdf_sort(reader.rdf);
-        err = fc_canon_write_nquads(reader.rdf, options->hash, options->work_max, out, NULL, limit);
+        err = fc_canon_write_nquads(reader.rdf, options->hash, options->work_max, out, nullptr,
+                                    limit);
     }
     if (err == FC_OK && out->len == before)
         err = FC_E_FORMAT;

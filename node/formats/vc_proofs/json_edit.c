@@ -7,7 +7,7 @@ static struct fc_json_view *copy_value(struct fc_arena *arena, const struct fc_j
     struct fc_json_view *result = fc_arena_alloc(arena, sizeof *result);
     if (result) {
         *result = *value;
-        result->next = NULL;
+        result->next = nullptr;
     }
     return result;
 }
@@ -38,14 +38,14 @@ static struct fc_json_view *copy_other_members(struct fc_arena *arena,
                                                const struct fc_json_view *object,
                                                struct fc_span name, struct fc_json_view **last)
 {
-    struct fc_json_view *result = object ? create_value(arena, FC_JSON_OBJECT) : NULL;
-    *last = NULL;
+    struct fc_json_view *result = object ? create_value(arena, FC_JSON_OBJECT) : nullptr;
+    *last = nullptr;
     if (!result)
-        return NULL;
+        return nullptr;
     for (const struct fc_json_view *member = object->first; member; member = member->next)
         if (!fc_span_eq(member->name, name) &&
             !append_child(result, last, copy_value(arena, member)))
-            return NULL;
+            return nullptr;
     return result;
 }
 
@@ -61,20 +61,20 @@ struct fc_json_view *fc_json_edit_with(struct fc_arena *arena, const struct fc_j
 {
     struct fc_json_view *last;
     struct fc_json_view *result = copy_other_members(arena, object, fc_span_str(name), &last);
-    struct fc_json_view *member = result && value ? copy_value(arena, value) : NULL;
+    struct fc_json_view *member = result && value ? copy_value(arena, value) : nullptr;
     if (!member)
-        return NULL;
+        return nullptr;
     member->name = fc_span_str(name);
     member->hash = fc_json_view_hash(member->name);
-    return append_child(result, &last, member) ? result : NULL;
+    return append_child(result, &last, member) ? result : nullptr;
 }
 
 struct fc_json_view *fc_json_edit_list(struct fc_arena *arena,
                                        const struct fc_json_view *const *items, size_t count)
 {
-    struct fc_json_view *result = create_value(arena, FC_JSON_ARRAY), *last = NULL;
+    struct fc_json_view *result = create_value(arena, FC_JSON_ARRAY), *last = nullptr;
     for (size_t i = 0; i < count && result; i++)
         if (!append_child(result, &last, copy_value(arena, items[i])))
-            return NULL;
+            return nullptr;
     return result;
 }

@@ -32,7 +32,7 @@ static const char *copy_text(struct fc_proofs *verifier, const struct fc_json_vi
 {
     if (!value || value->kind != FC_JSON_TEXT || value->text.len == 0 ||
         memchr(value->text.data, 0, value->text.len))
-        return NULL;
+        return nullptr;
     char *text = fc_arena_copy(&verifier->arena, value->text);
     verifier->copy_failed = verifier->copy_failed || !text;
     return text;
@@ -56,7 +56,7 @@ static const char *text_of(struct fc_proofs *verifier, const struct fc_json_view
 /* Sets a verdict that names the invalid member. */
 static void refuse_member(struct fc_credential *verdict, const char *member)
 {
-    fc_verdict(verdict, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_PROOF_MEMBER, member, NULL);
+    fc_verdict(verdict, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_PROOF_MEMBER, member, nullptr);
 }
 
 /* -- proof options (DI, 2.1 and 4.4) ----------------------------------------------------------- */
@@ -104,7 +104,7 @@ static bool matches_request(const struct fc_json_view *value, const char *wanted
     if (!wanted)
         return true;
     if (value && value->kind == FC_JSON_ARRAY)
-        value = value->count == 1 ? value->first : NULL;
+        value = value->count == 1 ? value->first : nullptr;
     return value && fc_json_view_is(value, wanted);
 }
 
@@ -128,7 +128,7 @@ static bool check_options(struct fc_proofs *verifier, const struct fc_json_view 
 {
     if (!check_times(verifier, proof, verdict))
         return false;
-    const char *wrong = NULL;
+    const char *wrong = nullptr;
     if (!read_purpose(verifier, proof, use))
         wrong = "proofPurpose";
     else if (!matches_request(fc_json_view_get(proof, "domain"), verifier->asked.domain))
@@ -152,7 +152,7 @@ static enum fc_err check_signature(struct fc_proofs *verifier, const struct fc_j
     enum fc_jose_alg alg = FC_JOSE_EDDSA;
     if (suite->kind != FC_SUITE_EDDSA)
         alg = fc_jose_key_alg(key->key) == FC_JOSE_ES384 ? FC_JOSE_ES384 : FC_JOSE_ES256;
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     fc_verdict_copy(verdict->algorithm, sizeof verdict->algorithm, fc_jose_alg_name(alg));
     if (!value || value->kind != FC_JSON_TEXT ||
         !fc_multibase_decode(value->text, signature, sizeof signature, &len)) {
@@ -173,20 +173,21 @@ static enum fc_err error_to_verdict(struct fc_proofs *verifier, enum fc_err err,
 {
     struct fc_json_view gap = {.kind = FC_JSON_TEXT, .text = fc_buf_span(&verifier->gap)};
     if (err == FC_E_FORMAT)
-        fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_FORM, NULL, NULL);
+        fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_FORM, nullptr,
+                   nullptr);
     else if (err == FC_E_DENIED)
         refuse_member(verdict, "@context");
     else if (err == FC_E_MISSING)
         refuse_member(verdict, "previousProof");
     else if (err == FC_E_UNKNOWN)
         fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_CONTEXT,
-                   copy_text(verifier, &gap), NULL);
+                   copy_text(verifier, &gap), nullptr);
     else if (err == FC_E_CORRUPT)
         fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_CONTEXT_FILE,
-                   copy_text(verifier, &gap), NULL);
+                   copy_text(verifier, &gap), nullptr);
     else if (err == FC_E_GAP)
         fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_GAP,
-                   copy_text(verifier, &gap), NULL);
+                   copy_text(verifier, &gap), nullptr);
     else
         return err;
     return FC_OK;
@@ -205,7 +206,7 @@ static void allow_for_approximation(struct fc_proofs *verifier, struct fc_creden
                                      verdict->code == FC_CREDENTIAL_PROOF_FORM;
     if (url.text.len > 0 && depends_on_contexts) {
         fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_APPROXIMATION,
-                   copy_text(verifier, &url), NULL);
+                   copy_text(verifier, &url), nullptr);
     }
 }
 
@@ -215,7 +216,7 @@ static enum fc_err verify_with_signer_key(struct fc_proofs *verifier,
                                           struct fc_credential *verdict)
 {
     const struct fc_suite *suite = fc_suite_of(proof);
-    struct fc_did_key key = {0};
+    struct fc_did_key key = {};
     enum fc_err err = fc_signer_key(verifier->resolver, signer, verdict, &key);
     /* If `key.key` is NULL, no usable key was found, and the verdict already says why. */
     if (err == FC_OK && key.key && suite->kind == FC_SUITE_JWS)
@@ -238,7 +239,7 @@ static void refuse_unknown_suite(struct fc_proofs *verifier, const struct fc_jso
     char shown[61]; /* kept short, because the name is untrusted input */
     fc_verdict_copy(shown, sizeof shown, suite ? suite : type);
     if (shown[0])
-        fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_KIND, shown, NULL);
+        fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_KIND, shown, nullptr);
     else
         refuse_member(verdict, "type");
 }
@@ -250,7 +251,7 @@ static enum fc_err verify_proof(struct fc_proofs *verifier, const struct fc_json
 {
     const char *method = text_of(verifier, proof, "verificationMethod");
     struct fc_signer key_owner = {.key_id = method};
-    *signer = NULL;
+    *signer = nullptr;
     fc_verdict_copy(verdict->key_id, sizeof verdict->key_id, method);
     if (method) {
         struct fc_json_view did = {.kind = FC_JSON_TEXT,
@@ -266,7 +267,7 @@ static enum fc_err verify_proof(struct fc_proofs *verifier, const struct fc_json
         return FC_OK;
     else if (strncmp(key_owner.did, "did:", 4) != 0)
         fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_DID_MISSING, key_owner.did,
-                   NULL);
+                   nullptr);
     else
         return verify_with_signer_key(verifier, proof, &key_owner, verdict);
     return FC_OK;
@@ -281,9 +282,9 @@ static void require_issuer_proof(const struct fc_proofs *verifier, const char *i
     if (out->state != FC_CREDENTIAL_VERIFIED || by_issuer || (!issuer && verifier->presentation))
         return;
     if (issuer)
-        fc_verdict(out, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_SIGNER_NOT_ISSUER, signer, NULL);
+        fc_verdict(out, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_SIGNER_NOT_ISSUER, signer, nullptr);
     else
-        fc_verdict(out, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_ISSUER_MISSING, NULL, NULL);
+        fc_verdict(out, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_ISSUER_MISSING, nullptr, nullptr);
 }
 
 /* Verifies all proofs, and stores the worst verdict in `out`; a higher state is worse. If several
@@ -292,10 +293,10 @@ static void require_issuer_proof(const struct fc_proofs *verifier, const char *i
 static enum fc_err verify_all(struct fc_proofs *verifier, struct fc_credential *out)
 {
     const char *issuer = party_id(verifier, verifier->presentation ? "holder" : "issuer");
-    const char *decisive_signer = NULL;
+    const char *decisive_signer = nullptr;
     bool any_by_issuer = false;
     for (size_t i = 0; i < verifier->count; i++) {
-        struct fc_credential verdict = {0};
+        struct fc_credential verdict = {};
         uint64_t earlier_until_ms = out->valid_until_ms;
         const char *signer;
         fc_verdict_copy(verdict.issuer, sizeof verdict.issuer, issuer);
@@ -346,11 +347,12 @@ enum fc_err fc_proofs_check(struct fc_span document, const struct fc_credential_
                             struct fc_credential *out)
 {
     struct fc_proofs verifier = {.arena = {.bytes_max = MEMORY_MAX}, .resolver = resolver};
-    *out = (struct fc_credential){0};
+    *out = (struct fc_credential){};
     if (asked)
         verifier.asked = *asked;
 
-    enum fc_err err = fc_json_view_read(&verifier.arena, document, NULL, &verifier.document, NULL);
+    enum fc_err err =
+        fc_json_view_read(&verifier.arena, document, nullptr, &verifier.document, nullptr);
     /* The parser has two limits. If it was not the arena's memory, it was the depth. */
     if (err == FC_E_BOUND && !verifier.arena.over_limit)
         fc_rdf_say(&verifier.limit, 0, 0, "it is nested deeper than the limit of %d levels",
@@ -364,7 +366,7 @@ enum fc_err fc_proofs_check(struct fc_span document, const struct fc_credential_
     if (err == FC_OK && verifier.count > 0)
         err = verify_all(&verifier, out);
     else if (err == FC_OK || err == FC_E_JSON)
-        fc_verdict(out, FC_CREDENTIAL_UNSIGNED, FC_CREDENTIAL_BARE, NULL, NULL);
+        fc_verdict(out, FC_CREDENTIAL_UNSIGNED, FC_CREDENTIAL_BARE, nullptr, nullptr);
 
     fc_arena_finish(&verifier.arena);
     fc_buf_finish(&verifier.gap);
@@ -376,7 +378,7 @@ enum fc_err fc_proofs_check(struct fc_span document, const struct fc_credential_
         /* This sets the message only if no other limit has set one. */
         fc_rdf_say(&verifier.limit, 0, 0, "checking its proofs needs more than the limit of %d MiB",
                    MEMORY_MAX >> 20);
-        fc_verdict(out, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_VALUES_MANY, NULL, NULL);
+        fc_verdict(out, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_VALUES_MANY, nullptr, nullptr);
         fc_verdict_copy(out->why, sizeof out->why, verifier.limit.text);
     }
     return err == FC_E_BOUND || err == FC_E_JSON ? FC_OK : err;
@@ -386,5 +388,5 @@ enum fc_err fc_proofs_check_found(struct fc_span document,
                                   const struct fc_credential_resolver *resolver,
                                   struct fc_credential *out)
 {
-    return fc_proofs_check(document, resolver ? &resolver->asked : NULL, resolver, out);
+    return fc_proofs_check(document, resolver ? &resolver->asked : nullptr, resolver, out);
 }

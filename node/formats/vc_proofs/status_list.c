@@ -30,13 +30,13 @@ struct parsed_list {
 static enum fc_err open_list(struct fc_span document, struct parsed_list *parsed)
 {
     struct fc_jwt jwt;
-    *parsed = (struct parsed_list){.statement = NULL};
+    *parsed = (struct parsed_list){.statement = nullptr};
     struct fc_span token = document;
     enum fc_err err = FC_OK;
     if (!fc_jwt_split(document, &jwt)) { /* JSON, which may be the envelope of a JWT */
-        err = fc_json_view_load(&parsed->arena, document, true, &parsed->root, NULL);
+        err = fc_json_view_load(&parsed->arena, document, true, &parsed->root, nullptr);
         const char *id = fc_member_id(parsed->root);
-        token = id ? fc_jwt_in_data_url(id) : fc_span(NULL, 0);
+        token = id ? fc_jwt_in_data_url(id) : fc_span(nullptr, 0);
     }
     if (err == FC_OK && token.len > 0)
         err = fc_token_open(token, &parsed->token);
@@ -71,7 +71,7 @@ static const char *read_subject(const struct fc_json_view *statement, struct fc_
                  fc_member_has_type(subject, "StatusList2021");
     list->revocation = has_purpose(subject, "revocation");
     list->suspension = has_purpose(subject, "suspension");
-    return typed ? fc_json_view_text(fc_json_view_get(subject, "encodedList")) : NULL;
+    return typed ? fc_json_view_text(fc_json_view_get(subject, "encodedList")) : nullptr;
 }
 
 uint64_t fc_status_list_since_ms(struct fc_span document)
@@ -79,16 +79,16 @@ uint64_t fc_status_list_since_ms(struct fc_span document)
     struct parsed_list parsed;
     struct fc_credential verdict;
     const bool is_list = open_list(document, &parsed) == FC_OK &&
-                         read_subject(parsed.statement, &(struct fc_status_list){0});
+                         read_subject(parsed.statement, &(struct fc_status_list){});
     close_list(&parsed);
-    if (!is_list || fc_credential_check(document, NULL, 0, &verdict) != FC_OK)
+    if (!is_list || fc_credential_check(document, nullptr, 0, &verdict) != FC_OK)
         return 0;
     return verdict.valid_from_ms;
 }
 
 enum fc_err fc_status_list_decode(const char *text, struct fc_buf *bits)
 {
-    struct fc_buf packed = {0};
+    struct fc_buf packed = {};
     /* "u" is the Multibase prefix of base64url. */
     if (text[0] == 'u')
         text++;
@@ -133,7 +133,7 @@ static enum fc_err check_issuer(const struct fc_credential *verdict, const char 
     if (*is_issuer || !fc_did_is_self_contained(issuer) ||
         strncmp(verdict->issuer, issuer, sizeof verdict->issuer - 1) != 0)
         return FC_OK;
-    enum fc_err err = fc_did_self_key(issuer, NULL, &issuer_key);
+    enum fc_err err = fc_did_self_key(issuer, nullptr, &issuer_key);
     if (err == FC_OK) {
         struct fc_hash key = fc_jose_key_hash(issuer_key.key);
         *is_issuer = fc_hash_eq(&key, &verdict->key);
@@ -205,7 +205,7 @@ static enum fc_err consider_list(void *ctx, struct fc_span document)
     struct fc_status_list list = {.gap = FC_STANDING_NO_GAP}, *best = search->best;
     struct parsed_list parsed;
     enum fc_err err = open_list(document, &parsed);
-    const char *encoded = err == FC_OK ? read_subject(parsed.statement, &list) : NULL;
+    const char *encoded = err == FC_OK ? read_subject(parsed.statement, &list) : nullptr;
     if (encoded) {
         err = verify_list(search, document, &list);
     } else if (err != FC_E_NOMEM) {

@@ -16,7 +16,7 @@ static enum fc_err set_error(enum fc_err err, const char *path, const char *why,
 
 static enum fc_err add_file(struct fc_roots *roots, const char *path, struct fc_error *error)
 {
-    struct fc_buf file = {0};
+    struct fc_buf file = {};
     enum fc_err err = fc_file_read(path, FILE_BYTES_MAX, &file);
     if (err != FC_OK && err != FC_E_NOMEM)
         err = set_error(err, path, err == FC_E_IO ? strerror(errno) : fc_file_err_text(err), error);
@@ -31,7 +31,7 @@ static enum fc_err add_file(struct fc_roots *roots, const char *path, struct fc_
 enum fc_err fc_roots_load(const char *path, struct fc_roots **roots, struct fc_error *error)
 {
     struct fc_directory files;
-    *roots = NULL;
+    *roots = nullptr;
     if (!path[0])
         return FC_OK;
     enum fc_err err = fc_directory_list(path, FC_DIRECTORY_VISIBLE, &files);
@@ -45,7 +45,7 @@ enum fc_err fc_roots_load(const char *path, struct fc_roots **roots, struct fc_e
     fc_directory_finish(&files);
     if (err != FC_OK) {
         fc_roots_destroy(*roots);
-        *roots = NULL;
+        *roots = nullptr;
     }
     return err;
 }

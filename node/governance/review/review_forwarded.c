@@ -34,7 +34,7 @@ enum fc_exit fc_review_add_drafts(struct fc_cli *cli, const struct fc_ledger *le
 static struct fc_hash undated_hash(const struct fc_review_item *item)
 {
     struct fc_certificate certificate;
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     struct fc_hash hash = {{0}};
     if (!item->is_certificate || fc_certificate_parse(&item->parsed, &certificate) != FC_OK)
         return hash;

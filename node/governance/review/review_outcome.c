@@ -59,7 +59,7 @@ enum fc_exit fc_outcome_save(struct fc_cli *cli, const char *path, bool also_com
                              const struct fc_ledger *backup_ledger, const struct fc_review *review,
                              size_t *kept)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     *kept = 0;
     for (size_t i = 0; i < review->count; i++) {
         const struct fc_review_item *item = &review->items[i];
@@ -85,7 +85,7 @@ enum fc_exit fc_outcome_save(struct fc_cli *cli, const char *path, bool also_com
 
 enum fc_exit fc_outcome_submit(struct fc_cli *cli, const struct fc_review *review, size_t *count)
 {
-    struct fc_buf complete = {0};
+    struct fc_buf complete = {};
     for (size_t i = 0; i < review->count; i++) {
         const struct fc_review_item *item = &review->items[i];
         if (fc_tally_complete(&item->tally)) {
@@ -99,7 +99,7 @@ enum fc_exit fc_outcome_submit(struct fc_cli *cli, const struct fc_review *revie
         status = fc_cli_fail(cli, err, "cannot collect the fully signed records");
     else if (*count > 0)
         /* A rival charter is not allowed, and the outcome of each record is not needed. */
-        status = fc_rotation_submit(cli, fc_buf_span(&complete), false, NULL);
+        status = fc_rotation_submit(cli, fc_buf_span(&complete), false, nullptr);
     fc_buf_finish(&complete);
     return status;
 }
@@ -108,7 +108,7 @@ enum fc_exit fc_outcome_submit(struct fc_cli *cli, const struct fc_review *revie
  * the governor was deciding. */
 static bool has_newer_copy(const struct fc_cli *cli, const struct fc_review_item *item)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     struct fc_record stored;
     bool newer = false;
     bool has_copy =
@@ -159,7 +159,7 @@ static enum fc_exit send_for_review(struct fc_cli *cli, struct fc_member_client 
                                     const struct fc_review_item *item)
 {
     const bool is_charter = item->parsed.type == FC_RECORD_CHARTER;
-    struct fc_buf whole = {0};
+    struct fc_buf whole = {};
     enum fc_exit status;
     append_whole(&whole, item, &item->record);
     if (fc_buf_check(&whole) != FC_OK)
@@ -177,7 +177,7 @@ static enum fc_exit send_for_review(struct fc_cli *cli, struct fc_member_client 
 static enum fc_exit send_to(struct fc_cli *cli, const char *url, bool submitted,
                             const struct fc_review *review)
 {
-    struct fc_member_client *member = NULL;
+    struct fc_member_client *member = nullptr;
     size_t sent_for_broadcast = 0, sent_for_review = 0;
     enum fc_exit last = fc_member_open(cli, url, &member); /* the result of the latest step */
     enum fc_exit status = last;                            /* the first failure */
@@ -248,7 +248,7 @@ static bool is_member(const struct fc_cli *cli, const struct fc_ledger *ledger)
  * founding the federation, so nobody waits for the records. */
 static bool founds_federation(const struct fc_cli *cli, const struct fc_review *review)
 {
-    struct fc_bootfile boot = {0};
+    struct fc_bootfile boot = {};
     char sponsor[FC_OUTBOX_URL_BYTES];
     bool admits_mover = false;
     for (size_t i = 0; i < review->count; i++)
@@ -265,7 +265,7 @@ static bool founds_federation(const struct fc_cli *cli, const struct fc_review *
  * review's records may not have been passed on yet. */
 static enum fc_err append_complete_records(const char *path, const struct fc_review *review)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     enum fc_err err = fc_file_read(path, FC_RECORD_FILE_BYTES_MAX, &bytes);
     for (size_t i = 0; i < review->count; i++)
         if (fc_tally_complete(&review->items[i].tally))

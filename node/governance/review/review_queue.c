@@ -45,7 +45,7 @@ void fc_review_finish(struct fc_review *review)
     for (size_t i = 0; i < review->count; i++)
         item_finish(&review->items[i]);
     free(review->items);
-    *review = (struct fc_review){0};
+    *review = (struct fc_review){};
 }
 
 void fc_review_assign_ids(struct fc_review *review)
@@ -165,7 +165,7 @@ static bool merge_signatures(struct fc_review *review, const struct fc_record *r
 {
     for (size_t i = 0; i < review->count; i++) {
         struct fc_review_item *item = &review->items[i];
-        struct fc_buf merged = {0};
+        struct fc_buf merged = {};
         if (!fc_hash_eq(&item->parsed.hash, &record->hash))
             continue;
         *err = fc_cosigned_merge(&item->parsed, record, &merged);
@@ -223,7 +223,7 @@ static enum fc_exit add_pair(struct fc_cli *cli, const char *path, const struct 
                              const struct fc_record *certificate, struct fc_span continuation,
                              struct fc_review *review)
 {
-    const struct fc_buf no_carry_list = {0};
+    const struct fc_buf no_carry_list = {};
     char line[FC_RECORD_LINE_BYTES];
     const enum fc_err err = fc_pair_check(ledger, certificate, continuation, fc_clock_wall_ms());
     if (err == FC_E_NOMEM)
@@ -249,7 +249,7 @@ static enum fc_exit add_decision(struct fc_cli *cli, const char *path,
                                  const struct fc_buf *carry_list, struct fc_span continuation,
                                  struct fc_review *review)
 {
-    struct fc_buf stored = {0};
+    struct fc_buf stored = {};
     enum fc_exit status;
     if (continuation.len == 0 && fc_pair_read(&cli->home, record, &stored))
         continuation = fc_buf_span(&stored);
@@ -294,7 +294,7 @@ static bool check_undecided(const struct fc_cli *cli, const struct fc_ledger *le
 static void mark_if_complete(struct fc_review *review, const struct fc_record *record,
                              const struct fc_ledger *ledger)
 {
-    struct fc_signature_tally tally = fc_tally_of(record, ledger, NULL);
+    struct fc_signature_tally tally = fc_tally_of(record, ledger, nullptr);
     for (size_t i = 0; i < review->count && fc_tally_complete(&tally); i++)
         if (fc_hash_eq(&review->items[i].id, &record->hash))
             review->items[i].came_complete = true;
@@ -305,7 +305,7 @@ enum fc_exit fc_review_add_file(struct fc_cli *cli, const char *path,
 {
     struct fc_record_file file;
     /* In a file, a carry list precedes its charter. It waits here until that charter is read. */
-    struct fc_buf carry = {0};
+    struct fc_buf carry = {};
     enum fc_err err = fc_record_file_read(path, &file);
     if (err == FC_E_MISSING)
         return FC_EXIT_MISSING;
@@ -355,14 +355,14 @@ struct collector {
 static enum fc_err add_received_record(void *ctx, const struct fc_record *record,
                                        uint64_t received_ms)
 {
-    const struct fc_buf no_carry_list = {0};
+    const struct fc_buf no_carry_list = {};
     struct collector *collector = ctx;
     size_t old_count = collector->review->count;
     (void)received_ms;
     if (fc_record_is_governed(record->type) &&
         check_undecided(collector->cli, collector->ledger, record, collector->review))
         collector->status = add_decision(collector->cli, "applications", collector->ledger, record,
-                                         &no_carry_list, fc_span(NULL, 0), collector->review);
+                                         &no_carry_list, fc_span(nullptr, 0), collector->review);
     /* The count stays the same if the record was skipped, or merged into an existing item. */
     if (collector->review->count > old_count)
         collector->review->items[old_count].received_over_http = true;
@@ -437,9 +437,9 @@ enum fc_exit fc_review_add_renewals(struct fc_cli *cli, const struct fc_ledger *
 enum fc_exit fc_review_add_blocked(struct fc_cli *cli, const struct fc_ledger *ledger,
                                    struct fc_review *review)
 {
-    const struct fc_buf no_carry_list = {0};
-    struct fc_record_file file = {0};
-    struct fc_client *client = NULL;
+    const struct fc_buf no_carry_list = {};
+    struct fc_record_file file = {};
+    struct fc_client *client = nullptr;
     if (fc_client_open(cli, &client) != FC_OK)
         return cli->status;
     enum fc_err err = fc_takedowns_of_blocked(client, ledger, &file.bytes);
@@ -475,7 +475,7 @@ void fc_review_count_signatures(struct fc_review *review, const struct fc_ledger
 {
     for (size_t i = 0; i < review->count; i++) {
         struct fc_review_item *item = &review->items[i];
-        item->tally = fc_tally_of(&item->parsed, ledger, NULL);
+        item->tally = fc_tally_of(&item->parsed, ledger, nullptr);
         item->tally.on_hold = fc_review_is_on_hold(item);
         item->signed_here = key_count > 0;
         for (uint32_t j = 0; j < key_count; j++)

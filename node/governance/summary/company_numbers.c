@@ -16,7 +16,7 @@ static const char *siren_flaw(struct fc_span text)
         const unsigned digit = (unsigned)(text.data[i] - '0') << (i % 2);
         sum += (digit / 10) + (digit % 10);
     }
-    return sum % 10 == 0 ? NULL : wrong_check_digit;
+    return sum % 10 == 0 ? nullptr : wrong_check_digit;
 }
 
 /* ISO 7064, MOD 97-10. */
@@ -32,13 +32,13 @@ static const char *lei_flaw(struct fc_span text)
         else
             rest = ((rest * 100) + c - 'A' + 10) % 97;
     }
-    return rest == 1 ? NULL : wrong_check_digit;
+    return rest == 1 ? nullptr : wrong_check_digit;
 }
 
 static const char *uei_flaw(struct fc_span text)
 {
     if (text.len == UEI_LENGTH && fc_span_is_made_of(text, "0123456789ABCDEFGHJKLMNPQRSTUVWXYZ"))
-        return NULL;
+        return nullptr;
     return "a UEI has 12 characters, and no I or O";
 }
 
@@ -49,5 +49,5 @@ const char *fc_company_number_flaw(struct fc_span number)
         return siren_flaw(number);
     if (fc_span_eq(kind, fc_span_str("lei")))
         return lei_flaw(number);
-    return fc_span_eq(kind, fc_span_str("uei")) ? uei_flaw(number) : NULL;
+    return fc_span_eq(kind, fc_span_str("uei")) ? uei_flaw(number) : nullptr;
 }

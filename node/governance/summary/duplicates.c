@@ -43,7 +43,7 @@ static void fold_name(struct fc_span name, struct fc_buf *out)
 {
     struct fc_word_reader reader = fc_word_reader(name);
     struct fc_word word;
-    struct fc_buf joined = {0};
+    struct fc_buf joined = {};
     while (fc_word_next(&reader, &word)) {
         struct fc_span text = fc_span(word.text, word.len);
         if (!fc_span_eq(text, fc_span_str("and")) && !fc_span_eq(text, fc_span_str("und")) &&
@@ -131,7 +131,7 @@ static struct did_traits did_traits_of(struct fc_span url)
 {
     struct fc_did_web_scope scope;
     if (!fc_did_web_scope(url, &scope))
-        return (struct did_traits){0};
+        return (struct did_traits){};
     /* Hash the host's hash again, so that "one DID on this host" differs from "the whole host". */
     const struct fc_hash on_host = fc_key_hash(fc_span(scope.host.b, sizeof scope.host.b));
     /* `scope.document` is zero if the URL speaks for the whole host. */
@@ -152,7 +152,7 @@ static bool is_page(struct fc_span url)
  * name from matching a URL. */
 static void traits_of(const struct fc_certificate *certificate, struct fc_hash out[TRAITS])
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     fc_buf_text(&text, "name ");
     fold_name(certificate->name, &text);
     out[NAME] = fc_key_hash(fc_buf_span(&text));
@@ -232,7 +232,7 @@ struct fc_duplicates *fc_duplicates_create(const struct fc_ledger *ledger)
 {
     struct fc_duplicates *index = calloc(1, sizeof *index);
     if (!index)
-        return NULL;
+        return nullptr;
     index->ledger = ledger;
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
         struct fc_participant member;
@@ -240,7 +240,7 @@ struct fc_duplicates *fc_duplicates_create(const struct fc_ledger *ledger)
         if (!insert_traits(index, &member.certificate->certificate,
                            member.revocation ? "revoked member" : "member")) {
             fc_duplicates_destroy(index);
-            return NULL;
+            return nullptr;
         }
     }
     return index;
@@ -274,7 +274,7 @@ static const struct holder *other_holder(const struct fc_duplicates *index, stru
         if (holder->role && !fc_hash_eq(&holder->participant, participant))
             return holder;
     }
-    return NULL;
+    return nullptr;
 }
 
 /* `others` has, for each trait, the other participant that shares it, or NULL. Describes the
@@ -284,7 +284,7 @@ static void describe_holder(const struct holder *others[TRAITS], int first, stru
                             struct fc_json *json)
 {
     const struct holder *holder = others[first];
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_hash(json, "participant", &holder->participant);
     fc_json_text(json, "name", holder->name);
     fc_json_text(json, "role", holder->role);
@@ -293,8 +293,8 @@ static void describe_holder(const struct holder *others[TRAITS], int first, stru
         if (others[i] && fc_hash_eq(&others[i]->participant, &holder->participant)) {
             fc_buf_text(out, i == first ? "same " : ", ");
             fc_buf_text(out, trait_names[i]);
-            fc_json_text(json, NULL, trait_names[i]);
-            others[i] = NULL;
+            fc_json_text(json, nullptr, trait_names[i]);
+            others[i] = nullptr;
         }
     }
     fc_json_end(json);
@@ -311,7 +311,7 @@ static const struct holder *overlapping_holder(const struct fc_duplicates *index
     struct fc_participant known;
     if (fc_ledger_participant(index->ledger, &wanted->participant, &known) == FC_OK &&
         !known.revocation && fc_span_eq(known.certificate->certificate.url, wanted->url))
-        return NULL;
+        return nullptr;
     return other_holder(index, did_traits_of(wanted->url).overlap, &wanted->participant);
 }
 
@@ -319,7 +319,7 @@ void fc_duplicates_describe_site(const struct fc_duplicates *index, const struct
                                  struct fc_buf *out, struct fc_json *json)
 {
     struct fc_application pending;
-    const struct holder *others[TRAITS] = {NULL};
+    const struct holder *others[TRAITS] = {nullptr};
     if (certificate_of(record, &pending) && is_page(pending.wanted.url))
         others[DID] = overlapping_holder(index, &pending.wanted);
     if (!others[DID])
@@ -332,7 +332,8 @@ void fc_duplicates_describe_site(const struct fc_duplicates *index, const struct
 static const struct holder *unless_same_participant(const struct holder *holder,
                                                     const struct holder *other)
 {
-    return holder && other && fc_hash_eq(&holder->participant, &other->participant) ? NULL : holder;
+    return holder && other && fc_hash_eq(&holder->participant, &other->participant) ? nullptr
+                                                                                    : holder;
 }
 
 void fc_duplicates_describe(const struct fc_duplicates *index, const struct fc_record *record,
@@ -341,7 +342,7 @@ void fc_duplicates_describe(const struct fc_duplicates *index, const struct fc_r
     struct fc_application pending;
     struct fc_participant known;
     struct fc_hash traits[TRAITS], before[TRAITS] = {{{0}}};
-    const struct holder *others[TRAITS] = {NULL};
+    const struct holder *others[TRAITS] = {nullptr};
     if (!certificate_of(record, &pending))
         return;
 
@@ -379,10 +380,10 @@ static bool warn_if_duplicate(struct fc_cli *cli, const struct fc_duplicates *in
                               const struct fc_record *record)
 {
     struct fc_application pending;
-    struct fc_buf lines = {0};
+    struct fc_buf lines = {};
     if (!certificate_of(record, &pending) || fc_ledger_find(index->ledger, &record->hash))
         return false;
-    fc_duplicates_describe(index, record, &lines, NULL);
+    fc_duplicates_describe(index, record, &lines, nullptr);
     for (size_t start = 0, end = 0; end < lines.len; end++) {
         if (lines.data[end] != '\n')
             continue;
@@ -394,7 +395,7 @@ static bool warn_if_duplicate(struct fc_cli *cli, const struct fc_duplicates *in
     bool has_duplicates = lines.len > 0;
 
     fc_buf_clear(&lines);
-    fc_duplicates_describe_site(index, record, &lines, NULL);
+    fc_duplicates_describe_site(index, record, &lines, nullptr);
     if (lines.len > 0)
         fc_cli_warn(cli, "warning: \"%.*s\": %.*s", (int)pending.wanted.name.len,
                     (const char *)pending.wanted.name.data, (int)lines.len - 1,

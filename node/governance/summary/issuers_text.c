@@ -66,11 +66,11 @@ void fc_issuer_json(const struct fc_issuer *issuer, struct fc_json *json)
     fc_json_text(json, issuer->is_participant ? "participant" : "id", issuer->id);
     fc_json_array(json, "schemes");
     for (uint32_t i = 0; i < issuer->scheme_count; i++)
-        fc_json_text(json, NULL, issuer->schemes[i]);
+        fc_json_text(json, nullptr, issuer->schemes[i]);
     fc_json_end(json);
     fc_json_array(json, "keys");
     for (uint32_t i = 0; i < issuer->key_count; i++)
-        fc_json_text(json, NULL, issuer->keys[i].fingerprint);
+        fc_json_text(json, nullptr, issuer->keys[i].fingerprint);
     fc_json_end(json);
 }
 
@@ -102,7 +102,7 @@ static void flush_warning(struct fc_buf *sentence, fc_issuer_warn *warn, void *c
 void fc_issuer_warnings(const struct fc_issuer *issuer, const struct fc_ledger *ledger,
                         fc_issuer_warn *warn, void *ctx)
 {
-    struct fc_buf sentence = {0};
+    struct fc_buf sentence = {};
     if (issuer->is_participant)
         append_participant_problem(issuer, ledger, &sentence);
     flush_warning(&sentence, warn, ctx);

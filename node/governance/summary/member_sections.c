@@ -10,7 +10,7 @@
 #include "store/core/ledger/rules.h"
 #include "store/core/record/rule.h"
 
-static const char *const names[] = {FC_MIRRORS_SECTION, FC_IDENTITIES_SECTION, NULL};
+static const char *const names[] = {FC_MIRRORS_SECTION, FC_IDENTITIES_SECTION, nullptr};
 
 const char *fc_member_section_name(enum fc_member_section_kind kind)
 {
@@ -74,7 +74,7 @@ bool fc_member_section_parse(struct fc_member_section *section, struct fc_span d
 bool fc_member_section_fetch(struct fc_member_section *section, struct fc_client *client,
                              const struct fc_hash *manifest)
 {
-    struct fc_buf data = {0};
+    struct fc_buf data = {};
     bool is_usable;
     if (!client)
         return refuse(section, FC_ISSUERS_UNAVAILABLE, "run fedcat show on a node");
@@ -95,7 +95,7 @@ bool fc_member_section_fetch_in_force(struct fc_member_section *section, struct 
                                       const struct fc_ledger *ledger)
 {
     const struct fc_hash name = fc_key_hash(fc_span_str(names[section->kind]));
-    if (!fc_ledger_charter(ledger, NULL))
+    if (!fc_ledger_charter(ledger, nullptr))
         return true;
     const struct fc_ruling ruling =
         fc_ledger_ruling(ledger, &fc_ledger_charter_version(ledger, 1)->record.hash, &name);
@@ -145,7 +145,7 @@ static void print_identity(const struct fc_identities *all,
     for (int kind = 0; kind < FC_IDENTITY_KINDS; kind++) {
         for (uint32_t i = 0; i < identity->values[kind].count; i++) {
             const struct fc_span value = fc_span_str(identity->values[kind].items[i]);
-            const char *flaw = kind == FC_IDENTITY_NUMBER ? fc_company_number_flaw(value) : NULL;
+            const char *flaw = kind == FC_IDENTITY_NUMBER ? fc_company_number_flaw(value) : nullptr;
             print_escaped(out, "\n        ", value);
             if (flaw)
                 (void)fprintf(out, "  WARNING: %s", flaw);
@@ -176,9 +176,9 @@ static bool has_item(const struct fc_member_section *other, const struct fc_memb
                      uint32_t index)
 {
     const struct fc_hash *id = fc_member_section_participant(section, index);
-    struct fc_buf wanted = {0}, found = {0};
+    struct fc_buf wanted = {}, found = {};
     const struct fc_member_identity *identity = fc_identities_of(&other->identities, id);
-    const struct fc_mirror *mirror = NULL;
+    const struct fc_mirror *mirror = nullptr;
     if (section->kind == FC_SECTION_MIRRORS)
         mirror = fc_mirrors_find(&other->mirrors, id, section->mirrors.items[index].list_key);
     fc_member_section_write_item(section, index, &wanted);

@@ -112,7 +112,7 @@ static void put_certificate(FILE *out, const struct fc_certificate *certificate,
 {
     struct fc_participant known;
     char until[FC_DATE_TEXT_BYTES];
-    const struct fc_held *charter = ledger ? fc_ledger_charter(ledger, NULL) : NULL;
+    const struct fc_held *charter = ledger ? fc_ledger_charter(ledger, nullptr) : nullptr;
     bool is_member =
         ledger && fc_ledger_participant(ledger, &certificate->participant, &known) == FC_OK;
     /* `g` numbers a participant's certificates from 1. A revocation covers those up to its own
@@ -128,7 +128,7 @@ static void put_certificate(FILE *out, const struct fc_certificate *certificate,
     fprintf(out, "%s until %.10s: ", action, fc_date_text(certificate->not_after_ms, until));
     put_applicant(out, certificate);
     if (charter)
-        put_terms(out, certificate, is_member ? &known.certificate->certificate : NULL,
+        put_terms(out, certificate, is_member ? &known.certificate->certificate : nullptr,
                   &charter->charter);
 
     if (ledger && fc_ledger_imposes(ledger, certificate) != FC_IMPOSED_NOTHING)

@@ -39,7 +39,7 @@ static void load_proposal(struct fc_client *client, const struct fc_hash *hash,
     if (proposal->err != FC_OK)
         return;
     /* A NULL hash asks for the rule set in force. FC_E_MISSING means that there is none. */
-    enum fc_err err = fc_client_ruleset(client, NULL, &proposal->before, &ignored);
+    enum fc_err err = fc_client_ruleset(client, nullptr, &proposal->before, &ignored);
     proposal->before_unknown = err != FC_OK && err != FC_E_MISSING;
 }
 
@@ -52,7 +52,7 @@ static void finish_proposal(struct proposal *proposal)
 void fc_ruleset_proposal_print_change(const struct fc_ruleset *before,
                                       const struct fc_ruleset *after, FILE *out)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     fc_ruleset_change_text(before, after, &text);
     for (size_t start = 0, end = 0; end < text.len; end++) {
         if (text.data[end] != '\n')
@@ -99,7 +99,7 @@ void fc_ruleset_proposal_json(struct fc_client *client, const struct fc_hash *ha
     load_proposal(client, hash, &proposal);
     fc_json_object(json, "ruleset");
     fc_json_text(json, "state", state_name(proposal.err));
-    fc_json_text(json, "problem", proposal.err == FC_OK ? NULL : proposal.error.text);
+    fc_json_text(json, "problem", proposal.err == FC_OK ? nullptr : proposal.error.text);
     if (proposal.err == FC_OK) {
         fc_ruleset_change_json(json, proposal.before, proposal.after);
     } else {
@@ -113,7 +113,7 @@ void fc_ruleset_proposal_json(struct fc_client *client, const struct fc_hash *ha
 bool fc_ruleset_proposal_may_sign(const struct fc_cli *cli, struct fc_client *client,
                                   const struct fc_hash *hash)
 {
-    struct fc_ruleset *rules = NULL;
+    struct fc_ruleset *rules = nullptr;
     struct fc_error error;
     if (!client) {
         fc_cli_warn(cli, "the rule set cannot be checked without a node");

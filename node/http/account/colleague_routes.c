@@ -47,12 +47,12 @@ static struct job *job_create(struct fc_http_call *call, bool adds, bool removes
 {
     if ((adds || removes) && fc_http_sign_in(call)->oidc.issuer) {
         fc_http_fail(call, 403, "SIGN_IN", "Access is managed at this node's identity provider.");
-        return NULL;
+        return nullptr;
     }
     struct job *job = fc_http_keep_new(call, sizeof *job, job_destroy);
     if (!job || !fc_http_param_hash(call, "participant", &job->participant) ||
         (removes && !fc_http_param_hash(call, "user", &job->removed.user)))
-        return NULL;
+        return nullptr;
     job->home = fc_http_home(call);
     job->admin = *fc_http_caller(call);
     job->now_ms = fc_http_now_ms(call);
@@ -181,14 +181,14 @@ static void reply_with_result(struct fc_http_call *call)
     }
 
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     if (job->adds) {
         put_colleague(json, "colleague", &job->added);
         fc_json_text(json, "token", job->token);
     } else {
         fc_json_array(json, "colleagues");
         for (size_t i = 0; i < job->count; i++)
-            put_colleague(json, NULL, &job->colleagues[i]);
+            put_colleague(json, nullptr, &job->colleagues[i]);
         fc_json_end(json);
         fc_json_object(json, "may_grant");
         for (enum fc_grant_role role = 0; role < FC_GRANT_ROLES; role++)
@@ -208,8 +208,8 @@ static void get_colleagues(struct fc_http_call *call)
 /* Reads a name and roles from the body. Returns false if it has answered the call with an error. */
 static bool read_colleague(struct fc_http_call *call, struct fc_colleague *out)
 {
-    struct fc_json_value *body = NULL;
-    bool parsed = fc_json_parse(fc_http_body(call), &body, NULL) == FC_OK;
+    struct fc_json_value *body = nullptr;
+    bool parsed = fc_json_parse(fc_http_body(call), &body, nullptr) == FC_OK;
     bool has_role = false;
     const char *name = fc_json_get_text(body, "name");
     bool has_name = name && fc_text_valid(fc_span_str(name), 1, sizeof out->name - 1) &&

@@ -96,9 +96,9 @@ static bool read_form_fields(struct fc_http_call *call, const struct fc_json_val
 /* Reads and validates the body. Returns false if it has answered the call with an error. */
 static bool read_form(struct fc_http_call *call, struct form *form)
 {
-    struct fc_json_value *body = NULL;
+    struct fc_json_value *body = nullptr;
     bool valid = false;
-    if (fc_json_parse(fc_http_body(call), &body, NULL) != FC_OK)
+    if (fc_json_parse(fc_http_body(call), &body, nullptr) != FC_OK)
         fc_http_fail(call, 400, "JSON", "The body must be JSON with name, country and url.");
     else
         valid = read_form_fields(call, body, form);
@@ -116,7 +116,7 @@ static void put_application(struct fc_json *json, const struct fc_home *home,
      * `subject`, the hash that identifies it. */
     struct fc_declines declines = {.count = 0};
     if (application->state == FC_HOSTING_WAITING || application->state == FC_HOSTING_DECLINED)
-        fc_declines_read(home, charter, &application->subject, NULL, &declines);
+        fc_declines_read(home, charter, &application->subject, nullptr, &declines);
     fc_json_object(json, "application");
     fc_json_text(json, "state", fc_hosting_state_name(application->state));
     fc_json_hash(json, "participant", &application->participant);
@@ -141,7 +141,7 @@ static void reply_application(struct fc_http_call *call, unsigned status,
                               const struct fc_hosting *application, const char *token)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     if (application)
         put_application(json, fc_http_home(call), charter, application);
     else
@@ -159,12 +159,12 @@ static const struct fc_charter *require_charter(struct fc_http_call *call,
 {
     struct fc_replica *replica = fc_http_replica(call);
     if (!replica)
-        return NULL;
+        return nullptr;
     *ledger = fc_replica_ledger(replica);
-    const struct fc_held *charter_record = fc_ledger_charter(*ledger, NULL);
+    const struct fc_held *charter_record = fc_ledger_charter(*ledger, nullptr);
     if (!charter_record)
         fc_http_fail(call, 503, "FEDERATION", "This node has not joined a federation yet.");
-    return charter_record ? &charter_record->charter : NULL;
+    return charter_record ? &charter_record->charter : nullptr;
 }
 
 /* Answers a request to apply. `err` is the outcome of storing the application. */
@@ -173,7 +173,7 @@ static void reply_to_submission(struct fc_http_call *call, enum fc_err err,
                                 const struct fc_hosting *application, const char *token)
 {
     if (err == FC_OK) {
-        fc_http_audit(call, &application->participant, fc_span(NULL, 0));
+        fc_http_audit(call, &application->participant, fc_span(nullptr, 0));
         reply_application(call, 201, charter, application, token);
     } else if (err == FC_E_KNOWN) {
         fc_http_fail(call, 409, "WAITING", "Your previous application is still waiting.");
@@ -197,7 +197,7 @@ static void get_application(struct fc_http_call *call)
     enum fc_err err = fc_hosting_find(fc_http_home(call), ledger, &fc_http_caller(call)->id,
                                       fc_http_now_ms(call), &application);
     if (err == FC_OK || err == FC_E_MISSING)
-        reply_application(call, 200, charter, err == FC_OK ? &application : NULL, NULL);
+        reply_application(call, 200, charter, err == FC_OK ? &application : nullptr, nullptr);
     else
         fc_http_fail_err(call, err, "the application cannot be read");
 }
@@ -223,7 +223,7 @@ static void post_application(struct fc_http_call *call)
     if (!fc_http_share(call)) /* the rate limit on requests that store something */
         return;
     const enum fc_err err = submit_application(call, ledger, &form);
-    reply_to_submission(call, err, charter, &form.hosting, NULL);
+    reply_to_submission(call, err, charter, &form.hosting, nullptr);
 }
 
 /* Takes an application from an anonymous user, and creates a token for them. The token can do
@@ -266,8 +266,8 @@ static void post_without_account(struct fc_http_call *call)
 /* Parses the body {"subjects": [HASH, ...]}. Returns false if it has another form. */
 static bool read_subjects(struct fc_span body, struct fc_hash *subjects, size_t *count)
 {
-    struct fc_json_value *request = NULL;
-    if (fc_json_parse(body, &request, NULL) != FC_OK)
+    struct fc_json_value *request = nullptr;
+    if (fc_json_parse(body, &request, nullptr) != FC_OK)
         return false;
     const struct fc_json_value *list = fc_json_get(request, "subjects");
     *count = fc_json_count(list);

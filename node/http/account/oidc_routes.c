@@ -56,10 +56,10 @@ static void init_attempt(const struct fc_http_call *call, const struct fc_hash *
 
 static void redirect_to_provider(struct fc_http_call *call)
 {
-    struct attempt attempt = {0};
-    struct fc_hash cookie = {0};
+    struct attempt attempt = {};
+    struct fc_hash cookie = {};
     struct fc_span prompt;
-    struct fc_buf url = {0};
+    struct fc_buf url = {};
     enum fc_err err = fc_entropy_fill(&cookie, sizeof cookie);
     init_attempt(call, &cookie, &attempt);
     attempt.login.reauthenticate = fc_http_query(call, "prompt", &prompt);
@@ -108,7 +108,7 @@ static void redeem_code(void *arg)
 static void fail_sign_in(struct fc_http_call *call, const char *error, const char *location)
 {
     fc_log_say(fc_http_sign_in_state(call).log, FC_LOG_WARNING, "sign-in failed: %s", error);
-    fc_cookie_set(call, FC_COOKIE_LOGIN, NULL);
+    fc_cookie_set(call, FC_COOKIE_LOGIN, nullptr);
     redirect(call, location);
 }
 
@@ -143,7 +143,7 @@ static void report_provider_error(struct fc_http_call *call)
 
 static void get_callback(struct fc_http_call *call)
 {
-    struct fc_hash cookie = {0};
+    struct fc_hash cookie = {};
     struct fc_span state, issuer;
     if (!require_oidc(call))
         return;

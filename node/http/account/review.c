@@ -60,7 +60,7 @@ static void clear_command(struct job *job)
 {
     while (job->argument_count > 0) {
         free(job->arguments[--job->argument_count]);
-        job->arguments[job->argument_count] = NULL;
+        job->arguments[job->argument_count] = nullptr;
     }
     fc_buf_finish(&job->run.output);
     fc_buf_finish(&job->run.errors);
@@ -85,7 +85,7 @@ static bool is_stopping(void *call)
 __attribute__((format(printf, 2, 3))) static void add_argument(struct job *job, const char *format,
                                                                ...)
 {
-    char *text = NULL;
+    char *text = nullptr;
     va_list values;
     va_start(values, format);
     if (job->argument_count < ARGUMENTS_MAX && vasprintf(&text, format, values) >= 0)
@@ -116,7 +116,7 @@ static struct job *job_create(struct fc_http_call *call, const char *command)
 {
     struct job *job = fc_http_keep_new(call, sizeof *job, job_destroy);
     if (!job)
-        return NULL;
+        return nullptr;
     job->home = fc_http_home(call);
     job->run = (struct fc_self_run){.arguments = (const char *const *)job->arguments,
                                     .timeout_ms = TIMEOUT_MS,
@@ -150,9 +150,9 @@ static bool is_wrong_passphrase(const struct job *job)
 /* Passes a signed draft to `review`, which queues it for the other governors or submits it. */
 static void review_draft(struct job *job)
 {
-    struct fc_json_value *drafted = NULL;
+    struct fc_json_value *drafted = nullptr;
     struct fc_hash hash = {{0}};
-    job->err = fc_json_parse(fc_buf_span(&job->run.output), &drafted, NULL);
+    job->err = fc_json_parse(fc_buf_span(&job->run.output), &drafted, nullptr);
     if (job->err == FC_OK)
         job->err = fc_json_get_hex32(drafted, "hash", hash.b);
     fc_json_free(drafted);
@@ -189,7 +189,7 @@ static struct fc_span last_message(const struct job *job)
     struct fc_span text = fc_buf_span(&job->run.errors);
     if (text.len > 0 && text.data[text.len - 1] == '\n')
         text.len--;
-    const uint8_t *end = text.len > 0 ? memrchr(text.data, '\n', text.len) : NULL;
+    const uint8_t *end = text.len > 0 ? memrchr(text.data, '\n', text.len) : nullptr;
     if (end)
         text = fc_span(end + 1, text.len - (size_t)(end + 1 - text.data));
     return text.len > 0 ? fc_span(text.data, fc_utf8_fit(text, MESSAGE_BYTES))
@@ -229,7 +229,7 @@ static void put_notes(struct fc_json *json, const struct job *job)
             break;
         struct fc_span line = fc_span(rest.data, (size_t)(end - rest.data));
         if (line.len > 0 && fc_utf8_valid(line))
-            fc_json_span(json, NULL, line);
+            fc_json_span(json, nullptr, line);
         rest = fc_span(end + 1, rest.len - line.len - 1);
     }
     fc_json_end(json);
@@ -239,7 +239,7 @@ static void put_notes(struct fc_json *json, const struct job *job)
  * sign the charter that names them. */
 static bool read_key(const struct fc_home *home, const char *name, struct fc_keyfile *key)
 {
-    char *path = NULL;
+    char *path = nullptr;
     bool found = fc_home_key_path(home, "governor", name, &path) == FC_OK &&
                  fc_keyfile_read(path, key) == FC_OK;
     free(path);
@@ -251,7 +251,7 @@ static bool read_key(const struct fc_home *home, const char *name, struct fc_key
 static void put_keys(struct fc_json *json, const struct fc_home *home,
                      const struct fc_ledger *ledger)
 {
-    char **names = NULL, governor[FC_TEXT_BYTES_MAX + 1];
+    char **names = nullptr, governor[FC_TEXT_BYTES_MAX + 1];
     size_t count = 0;
     struct fc_keyfile key;
     if (fc_home_keys(home, "governor", &names, &count) != FC_OK)
@@ -261,7 +261,7 @@ static void put_keys(struct fc_json *json, const struct fc_home *home,
         if (!read_key(home, names[i], &key) || key.has_command)
             continue;
         fc_record_signer(ledger, &key.public_key, governor, sizeof governor);
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "name", names[i]);
         fc_json_text(json, "governor", governor);
         fc_json_key(json, "key", &key.public_key);
@@ -282,9 +282,9 @@ static void reply_with_review(struct fc_http_call *call)
         return;
 
     const struct fc_ledger *ledger = fc_replica_ledger(replica);
-    const struct fc_held *charter = fc_ledger_charter(ledger, NULL);
+    const struct fc_held *charter = fc_ledger_charter(ledger, nullptr);
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_bool(json, "confidential", fc_http_is_confidential(call));
     put_keys(json, fc_http_home(call), ledger);
     if (charter)
@@ -369,7 +369,7 @@ static bool choose_key(struct fc_http_call *call, struct job *job)
     job->key = key.public_key;
     if (fc_home_key_path(fc_http_home(call), "governor", name, &job->key_path) == FC_OK)
         return true;
-    fc_http_fail_err(call, FC_E_NOMEM, NULL);
+    fc_http_fail_err(call, FC_E_NOMEM, nullptr);
     return false;
 }
 
@@ -382,7 +382,7 @@ static bool choose_key(struct fc_http_call *call, struct job *job)
 static bool read_body(struct fc_http_call *call, const char *reason_option, struct job *job)
 {
     struct fc_span body = fc_http_body(call), reason = fc_span_str("");
-    const uint8_t *end = body.len > 0 ? memchr(body.data, '\n', body.len) : NULL;
+    const uint8_t *end = body.len > 0 ? memchr(body.data, '\n', body.len) : nullptr;
     job->run.input = end ? fc_span(body.data, (size_t)(end - body.data)) : body;
     if (end)
         reason = fc_span(end + 1, body.len - job->run.input.len - 1);
@@ -411,11 +411,11 @@ static struct job *create_signing_job(struct fc_http_call *call, const char *com
     if (!fc_http_is_confidential(call)) {
         fc_http_fail(call, 403, "INSECURE",
                      "A passphrase is accepted only over HTTPS or from this machine.");
-        return NULL;
+        return nullptr;
     }
     struct job *job = job_create(call, command);
     if (!job || !choose_key(call, job) || !read_body(call, reason_option, job))
-        return NULL;
+        return nullptr;
 
     uint64_t wait_s = fc_passphrase_limit_take(&job->key, fc_clock_mono_us());
     if (wait_s > 0) {
@@ -423,7 +423,7 @@ static struct job *create_signing_job(struct fc_http_call *call, const char *com
         fc_http_set(call, "Retry-After", seconds);
         fc_http_fail(call, 429, "GUESSES",
                      "Too many wrong passphrases for this key; try again in %s seconds.", seconds);
-        return NULL;
+        return nullptr;
     }
     job->refund_guess = true;
     add_key_arguments(job);
@@ -446,7 +446,7 @@ static void sign_or_decline(struct fc_http_call *call, const char *reason_option
 
 static void post_sign(struct fc_http_call *call)
 {
-    sign_or_decline(call, NULL);
+    sign_or_decline(call, nullptr);
 }
 
 static void post_decline(struct fc_http_call *call)
@@ -460,14 +460,14 @@ static struct job *create_drafting_job(struct fc_http_call *call, const char *co
                                        const char *reason_option, struct fc_hash *participant)
 {
     if (!fc_http_param_hash(call, "participant", participant))
-        return NULL;
+        return nullptr;
     struct job *job = create_signing_job(call, command, reason_option);
     if (!job)
-        return NULL;
+        return nullptr;
     job->draft_path = fc_home_path(job->home, "review-draft.fcr");
     if (!job->draft_path) {
-        fc_http_fail_err(call, FC_E_NOMEM, NULL);
-        return NULL;
+        fc_http_fail_err(call, FC_E_NOMEM, nullptr);
+        return nullptr;
     }
     add_argument(job, "--out=%s", job->draft_path);
     return job;
@@ -513,7 +513,7 @@ static void post_remove(struct fc_http_call *call)
 
 static void post_unfreeze(struct fc_http_call *call)
 {
-    draft_decision(call, "revoke", "--lift", NULL, fc_span_str(""));
+    draft_decision(call, "revoke", "--lift", nullptr, fc_span_str(""));
 }
 
 /* Proposes all of a member's identities. Without any, it proposes to remove them. */
@@ -544,7 +544,7 @@ static void post_identity(struct fc_http_call *call)
 static void draft_takedown(struct fc_http_call *call, const char *option)
 {
     struct fc_hash participant, key_hash;
-    struct fc_buf entry_buf = {0};
+    struct fc_buf entry_buf = {};
     struct fc_entry entry;
     struct fc_replica *replica = fc_http_replica(call);
     if (!replica || !fc_http_param_hash(call, "participant", &participant) ||
@@ -572,9 +572,9 @@ static void post_lift(struct fc_http_call *call)
 
 enum { GOVERNOR = FC_HTTP_GOVERNOR | FC_HTTP_IF_REVIEW, SIGNING = GOVERNOR | FC_HTTP_SECRET_BODY };
 
-static const char *const key_only[] = {"key", NULL};
-static const char *const freeze_parameters[] = {"key", "last_valid", NULL};
-static const char *const identity_parameters[] = {"key", "number", "domain", "did", NULL};
+static const char *const key_only[] = {"key", nullptr};
+static const char *const freeze_parameters[] = {"key", "last_valid", nullptr};
+static const char *const identity_parameters[] = {"key", "number", "domain", "did", nullptr};
 
 static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/v1/account/review", get_review, 0, GOVERNOR},

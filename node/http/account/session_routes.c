@@ -14,7 +14,7 @@
 static void put_participant(struct fc_json *json, const struct fc_ledger *ledger,
                             const struct fc_hash *id)
 {
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_hash(json, "participant", id);
     fc_show_span_json(json, "name", fc_record_name(ledger, id)); /* null: not admitted yet */
     fc_json_end(json);
@@ -25,13 +25,13 @@ static void put_participant(struct fc_json *json, const struct fc_ledger *ledger
 static enum fc_err put_hosted(struct fc_json *json, const struct fc_home *home,
                               const struct fc_ledger *ledger)
 {
-    char **names = NULL;
+    char **names = nullptr;
     size_t name_count = 0, key_count = 0;
     enum fc_err err = fc_home_keys(home, "feed", &names, &name_count);
     struct fc_key *keys = calloc(name_count + 1, sizeof *keys);
     for (size_t i = 0; keys && i < name_count; i++) {
         struct fc_keyfile file;
-        char *path = NULL;
+        char *path = nullptr;
         if (fc_home_key_path(home, "feed", names[i], &path) == FC_OK &&
             fc_keyfile_read(path, &file) == FC_OK)
             keys[key_count++] = file.public_key;
@@ -58,7 +58,7 @@ static enum fc_err put_hosted(struct fc_json *json, const struct fc_home *home,
 static enum fc_err put_administered(struct fc_json *json, const struct fc_home *home,
                                     const struct fc_ledger *ledger, const struct fc_caller *caller)
 {
-    struct fc_grant *grants = NULL;
+    struct fc_grant *grants = nullptr;
     size_t count = 0;
     enum fc_err err = fc_grant_list_for_user(home, &caller->id, &grants, &count);
     fc_json_array(json, "administers");
@@ -73,7 +73,7 @@ static enum fc_err put_administered(struct fc_json *json, const struct fc_home *
 static void put_settings(struct fc_json *json, const struct fc_http_call *call)
 {
     const struct fc_config_sign_in *config = fc_http_sign_in(call);
-    fc_json_bool(json, "oidc", config->oidc.issuer != NULL);
+    fc_json_bool(json, "oidc", config->oidc.issuer != nullptr);
     fc_json_bool(json, "secure", fc_http_is_secure(call));
     fc_json_object(json, "pages");
     fc_json_bool(json, "offers", config->offers);
@@ -94,13 +94,13 @@ static void get_session(struct fc_http_call *call)
     struct fc_json *json = fc_json_create();
     fc_http_csrf_token(call, csrf);
 
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_bool(json, "signed_in", signed_in);
     put_settings(json, call);
-    fc_show_id_json(json, "user", signed_in ? caller->id.b : NULL);
-    fc_json_text(json, "name", signed_in ? caller->name : NULL);
-    fc_json_text(json, "email", caller->email[0] ? caller->email : NULL);
-    fc_json_text(json, "csrf", caller->session ? csrf : NULL);
+    fc_show_id_json(json, "user", signed_in ? caller->id.b : nullptr);
+    fc_json_text(json, "name", signed_in ? caller->name : nullptr);
+    fc_json_text(json, "email", caller->email[0] ? caller->email : nullptr);
+    fc_json_text(json, "csrf", caller->session ? csrf : nullptr);
     fc_json_bool(json, "private", fc_http_privacy(call) != FC_HTTP_PUBLIC);
     fc_json_bool(json, "may_read", fc_http_may_read(call));
     /* A reader may read a private node, or the restricted offers of some participant. */
@@ -145,12 +145,12 @@ static void sign_in(struct fc_http_call *call, const char *token)
  * no other site can send it. */
 static void post_session(struct fc_http_call *call)
 {
-    struct fc_json_value *body = NULL;
+    struct fc_json_value *body = nullptr;
     if (!fc_http_is_secure(call))
         fc_http_refuse_identity(call, FC_IDENTITY_INSECURE);
     else if (!fc_http_is_same_origin(call) || !fc_http_header(call, FC_CSRF_HEADER))
         fc_http_refuse_identity(call, FC_IDENTITY_CROSS_SITE);
-    else if (fc_json_parse(fc_http_body(call), &body, NULL) != FC_OK ||
+    else if (fc_json_parse(fc_http_body(call), &body, nullptr) != FC_OK ||
              !fc_json_get_text(body, "token"))
         fc_http_fail(call, 400, "BODY", "The body must be {\"token\": \"fedcat_...\"}.");
     else
@@ -163,7 +163,7 @@ static void delete_session(struct fc_http_call *call)
     const struct fc_identity *identity = fc_http_identify(call);
     if (identity->caller.session) {
         fc_sessions_end(fc_http_sign_in_state(call).sessions, &identity->session_secret);
-        fc_cookie_set(call, FC_COOKIE_SESSION, NULL);
+        fc_cookie_set(call, FC_COOKIE_SESSION, nullptr);
     }
     fc_http_reply_empty(call, 204);
 }

@@ -17,7 +17,7 @@ static const struct fc_json_view *first_value(const struct fc_json_view *claim)
 static const struct fc_json_view *next_value(const struct fc_json_view *claim,
                                              const struct fc_json_view *value)
 {
-    return value == claim ? NULL : value->next;
+    return value == claim ? nullptr : value->next;
 }
 
 /* Whether the claim is or contains `wanted`. Integers and booleans are compared as text. */
@@ -81,7 +81,7 @@ const char *fc_claims_rejection_reason(const struct fc_config_oidc *config,
         return "it has expired (exp)";
     if (read_time(claims, "nbf", &time_s) && time_s - CLOCK_SKEW_S > now_s)
         return "it is not valid yet (nbf)";
-    return NULL;
+    return nullptr;
 }
 
 /* Whether the node's own OIDC client is among a token's audiences, or requested the token.

@@ -9,7 +9,7 @@
 
 struct fc_span fc_jws_string_member(const struct fc_json_view *object, const char *name)
 {
-    const struct fc_json_view *value = object ? fc_json_view_get(object, name) : NULL;
+    const struct fc_json_view *value = object ? fc_json_view_get(object, name) : nullptr;
     return value && value->kind == FC_JSON_TEXT ? value->text : fc_span_str("");
 }
 
@@ -35,12 +35,12 @@ static enum fc_err add_key(struct fc_jwks *set, const struct fc_json_view *jwk)
 
 enum fc_err fc_jwks_read(struct fc_span text, struct fc_jwks *set)
 {
-    struct fc_arena arena = {0};
-    const struct fc_json_view *root = NULL;
+    struct fc_arena arena = {};
+    const struct fc_json_view *root = nullptr;
     set->count = 0;
-    enum fc_err err = fc_json_view_load(&arena, text, true, &root, NULL);
-    const struct fc_json_view *keys = err == FC_OK ? fc_json_view_get(root, "keys") : NULL;
-    const struct fc_json_view *jwk = keys && keys->kind == FC_JSON_ARRAY ? keys->first : NULL;
+    enum fc_err err = fc_json_view_load(&arena, text, true, &root, nullptr);
+    const struct fc_json_view *keys = err == FC_OK ? fc_json_view_get(root, "keys") : nullptr;
+    const struct fc_json_view *jwk = keys && keys->kind == FC_JSON_ARRAY ? keys->first : nullptr;
     for (; jwk && err == FC_OK; jwk = jwk->next)
         err = add_key(set, jwk);
     fc_arena_finish(&arena);
@@ -76,7 +76,7 @@ static enum fc_err decode_parts(struct fc_span text, struct fc_jws *jws)
 static enum fc_err read_object(struct fc_jws *jws, size_t part, const struct fc_json_view **out)
 {
     enum fc_err err =
-        fc_json_view_read(&jws->arena, fc_buf_span(&jws->parts[part]), NULL, out, NULL);
+        fc_json_view_read(&jws->arena, fc_buf_span(&jws->parts[part]), nullptr, out, nullptr);
     return err == FC_OK && (*out)->kind != FC_JSON_OBJECT ? FC_E_FORMAT : err;
 }
 
@@ -84,14 +84,14 @@ static enum fc_err read_object(struct fc_jws *jws, size_t part, const struct fc_
  */
 static bool has_known_type(const struct fc_json_view *header)
 {
-    static const char *const types[] = {"", "jwt", "at+jwt", "application/at+jwt", NULL};
+    static const char *const types[] = {"", "jwt", "at+jwt", "application/at+jwt", nullptr};
     return fc_ascii_is_one_of(fc_jws_string_member(header, "typ"), types);
 }
 
 enum fc_err fc_jws_parse(struct fc_span text, struct fc_jws *jws)
 {
     char alg_name[16] = "";
-    *jws = (struct fc_jws){0};
+    *jws = (struct fc_jws){};
     enum fc_err err = decode_parts(text, jws);
     if (err == FC_OK)
         err = read_object(jws, 0, &jws->header);

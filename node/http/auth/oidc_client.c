@@ -48,7 +48,7 @@ struct fc_oidc {
 /* Reads the client secret, without the byte order mark and final newline that editors add. */
 static enum fc_err read_secret(const char *path, struct fc_buf *secret)
 {
-    struct fc_buf file = {0};
+    struct fc_buf file = {};
     enum fc_err err = fc_file_read(path, SECRET_FILE_BYTES, &file);
     size_t start = fc_span_begins(fc_buf_span(&file), fc_span_str("\xef\xbb\xbf")) ? 3 : 0;
     size_t end = file.len;
@@ -74,8 +74,8 @@ enum fc_err fc_oidc_create(const struct fc_config_oidc *config, const struct fc_
         return FC_E_NOMEM;
     oidc->config = config;
     oidc->log = log;
-    pthread_mutex_init(&oidc->fetching, NULL);
-    pthread_mutex_init(&oidc->mutex, NULL);
+    pthread_mutex_init(&oidc->fetching, nullptr);
+    pthread_mutex_init(&oidc->mutex, nullptr);
     if (!file)
         return FC_OK;
 
@@ -86,7 +86,7 @@ enum fc_err fc_oidc_create(const struct fc_config_oidc *config, const struct fc_
                      err == FC_E_FORMAT ? "the file must contain the secret as UTF-8 text"
                                         : fc_file_err_text(err));
         fc_oidc_destroy(oidc);
-        *out = NULL;
+        *out = nullptr;
     }
     free(path);
     return err;
@@ -133,7 +133,7 @@ static enum fc_err request_json(struct fc_oidc *oidc, const struct fc_fetch_requ
                                          .accept = "application/json",
                                          .no_redirects = true,
                                          .stop = &oidc->stop};
-    struct fc_fetch *fetch = NULL;
+    struct fc_fetch *fetch = nullptr;
     struct fc_fetch_head head;
     struct fc_error cause = {.text = "out of memory"};
     unsigned status = 0;
@@ -149,7 +149,7 @@ static enum fc_err request_json(struct fc_oidc *oidc, const struct fc_fetch_requ
 
     bool is_json =
         response->body.len > 0 && fc_json_view_read(&response->arena, fc_buf_span(&response->body),
-                                                    NULL, &response->json, NULL) == FC_OK;
+                                                    nullptr, &response->json, nullptr) == FC_OK;
     if (is_json && status == 200)
         return FC_OK;
     /* fc_caller_set_text replaces control characters, which makes the provider's text safe to
@@ -198,7 +198,7 @@ static enum fc_err discover(struct fc_oidc *oidc, struct endpoints *out,
 {
     const char *issuer = oidc->config->issuer;
     char url[FC_FETCH_URL_BYTES], announced_issuer[FC_CALLER_TEXT_BYTES];
-    struct response response = {0};
+    struct response response = {};
     (void)snprintf(url, sizeof url, "%s%s.well-known/openid-configuration", issuer,
                    issuer[strlen(issuer) - 1] == '/' ? "" : "/");
     enum fc_err err = request_json(oidc, &(struct fc_fetch_request){.url = url}, &response, error);
@@ -232,7 +232,7 @@ static enum fc_err discover(struct fc_oidc *oidc, struct endpoints *out,
 static enum fc_err fetch_keys(struct fc_oidc *oidc, const char *url, struct fc_jwks *keys,
                               char error[FC_OIDC_ERROR_BYTES])
 {
-    struct response response = {0};
+    struct response response = {};
     enum fc_err err = request_json(oidc, &(struct fc_fetch_request){.url = url}, &response, error);
     if (err != FC_OK) {
         response_finish(&response);
@@ -264,7 +264,7 @@ static void refresh(struct fc_oidc *oidc, uint64_t min_interval_ms)
 {
     char error[FC_OIDC_ERROR_BYTES];
     struct endpoints endpoints;
-    struct fc_jwks keys = {0};
+    struct fc_jwks keys = {};
     /* tried_ms is written only while both mutexes are held, so `fetching` alone is enough to read
      * it. */
     pthread_mutex_lock(&oidc->fetching);
@@ -334,9 +334,9 @@ enum fc_err fc_oidc_check_bearer(struct fc_oidc *oidc, struct fc_span jwt, struc
 {
     struct fc_jws jws;
     enum fc_err err = fc_jws_parse(jwt, &jws);
-    *reason = err == FC_OK
-                  ? fc_claims_rejection_reason(oidc->config, jws.claims, NULL, fc_clock_wall_ms())
-                  : "it is not a signed access token";
+    *reason = err == FC_OK ? fc_claims_rejection_reason(oidc->config, jws.claims, nullptr,
+                                                        fc_clock_wall_ms())
+                           : "it is not a signed access token";
     if (!*reason && fc_claims_are_id_token(oidc->config, jws.header, jws.claims))
         *reason = "it is an ID token; send the access token instead (with Dex, one for a separate "
                   "audience)";
@@ -390,7 +390,7 @@ enum fc_err fc_oidc_login_url(struct fc_oidc *oidc, const struct fc_oidc_login *
 /* RFC 6749, 2.3.1: both parts are form-encoded first. */
 static void put_basic_auth(const struct fc_oidc *oidc, struct fc_buf *header)
 {
-    struct fc_buf pair = {0};
+    struct fc_buf pair = {};
     put_field(&pair, "", fc_span_str(oidc->config->client_id));
     put_field(&pair, ":", fc_buf_span(&oidc->secret));
     fc_buf_text(header, "Basic ");
@@ -404,7 +404,7 @@ static enum fc_err exchange_code(struct fc_oidc *oidc, const struct endpoints *e
                                  const struct fc_oidc_login *login, struct fc_span code,
                                  struct response *tokens, char error[FC_OIDC_ERROR_BYTES])
 {
-    struct fc_buf form = {0}, header = {0};
+    struct fc_buf form = {}, header = {};
     put_field(&form, "grant_type=authorization_code&code=", code);
     put_field(&form, "&redirect_uri=", fc_span_str(login->redirect_uri));
     put_field(&form, "&code_verifier=", fc_span_str(login->verifier));
@@ -450,7 +450,7 @@ static bool fetch_userinfo(struct fc_oidc *oidc, const char *url, struct fc_span
                            struct fc_span subject, struct response *info)
 {
     char error[FC_OIDC_ERROR_BYTES] = "the response is about another user, or the token is invalid";
-    struct fc_buf header = {0};
+    struct fc_buf header = {};
     fc_buf_text(&header, "Bearer ");
     fc_buf_put(&header, access_token);
     fc_buf_append(&header, "", 1);
@@ -468,7 +468,7 @@ static bool fetch_userinfo(struct fc_oidc *oidc, const char *url, struct fc_span
 static void log_no_role(const struct fc_oidc *oidc, const struct fc_claim_sets *sets,
                         const struct fc_caller *caller)
 {
-    struct fc_buf reasons = {0};
+    struct fc_buf reasons = {};
     fc_claims_explain_no_role(oidc->config, sets, &reasons);
     if (!reasons.failed)
         fc_log_say(oidc->log, FC_LOG_INFO, "sign-in: user %s gets no role from the provider: %.*s",
@@ -486,8 +486,8 @@ static enum fc_err add_roles(struct fc_oidc *oidc, const struct endpoints *endpo
     const struct fc_span subject = fc_jws_string_member(id_claims, "sub");
     const bool is_complete = fc_claims_are_complete(oidc->config, id_claims);
     struct fc_claim_sets sets = {.count = 0};
-    struct fc_jws access = {0};
-    struct response info = {0};
+    struct fc_jws access = {};
+    struct response info = {};
     enum fc_err err = FC_OK;
 
     /* The roles of all sets add up, but a later set overrides the user's display name. So
@@ -515,8 +515,8 @@ enum fc_err fc_oidc_redeem_code(struct fc_oidc *oidc, const struct fc_oidc_login
                                 char error[FC_OIDC_ERROR_BYTES])
 {
     struct endpoints endpoints;
-    struct response tokens = {0};
-    struct fc_jws jws = {0};
+    struct response tokens = {};
+    struct fc_jws jws = {};
     if (fc_oidc_needs_refresh(oidc))
         fc_oidc_refresh(oidc);
 

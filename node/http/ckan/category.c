@@ -84,14 +84,14 @@ void fc_ckan_organization_write(struct fc_json *json,
 void fc_ckan_group_write(struct fc_json *json, const char *name, const char *title)
 {
     char id[FC_CKAN_ID_BYTES];
-    write_group_members(json, fc_ckan_id_text(fc_ckan_id(NULL, fc_span_str(name)), id), name,
+    write_group_members(json, fc_ckan_id_text(fc_ckan_id(nullptr, fc_span_str(name)), id), name,
                         fc_span_str(title), false);
 }
 
 enum fc_ckan_facet fc_ckan_facet_find(const char *field)
 {
     static const char *const names[FC_CKAN_FACETS + 1] = {"organization", "tags",       "groups",
-                                                          "res_format",   "license_id", NULL};
+                                                          "res_format",   "license_id", nullptr};
     const int at = fc_span_index(fc_span_str(field), names);
     return at < 0 ? FC_CKAN_FACETS : (enum fc_ckan_facet)at;
 }
@@ -103,14 +103,14 @@ const char *fc_ckan_group_name(const char *theme, char name[FC_CKAN_NAME_BYTES])
     /* A slug keeps only lower-case letters, digits and word breaks. So a theme with other
      * characters needs a suffix to be unique, unless it is a known one with an English name. */
     bool plain = english || theme[strspn(theme, "abcdefghijklmnopqrstuvwxyz0123456789 ")] == '\0';
-    make_slug(fc_span_str(title), fc_ckan_id(NULL, fc_span_str(title)), !plain, name);
+    make_slug(fc_span_str(title), fc_ckan_id(nullptr, fc_span_str(title)), !plain, name);
     return title;
 }
 
 void fc_ckan_tag_write(struct fc_json *json, const char *name)
 {
     char id[FC_CKAN_ID_BYTES];
-    fc_json_text(json, "id", fc_ckan_id_text(fc_ckan_id(NULL, fc_span_str(name)), id));
+    fc_json_text(json, "id", fc_ckan_id_text(fc_ckan_id(nullptr, fc_span_str(name)), id));
     fc_json_text(json, "name", name);
     fc_json_text(json, "display_name", name);
     fc_json_text(json, "state", "active");

@@ -42,7 +42,7 @@ static void tally_finish(struct tally *tally)
 static void organization_of(const struct fc_ckan_request *request, const char *participant_hex,
                             struct fc_ckan_organization *out)
 {
-    struct fc_hash id = {0};
+    struct fc_hash id = {};
     enum fc_err err = fc_unhex(participant_hex, id.b, sizeof id.b);
     assert(err == FC_OK);
     fc_ckan_organization(fc_replica_ledger(request->replica), &id, out);
@@ -131,7 +131,7 @@ static size_t select_most_frequent(struct tally *tally, enum fc_ckan_facet facet
                                    uint64_t min_count, uint64_t limit)
 {
     enum { BUCKETS = 1024 };
-    size_t histogram[BUCKETS] = {0}, chosen = 0;
+    size_t histogram[BUCKETS] = {}, chosen = 0;
 
     /* To sort fewer values, raise `min_count` to the highest count that at least `limit` values
      * reach. histogram[n] is the number of values with the count n, and the last bucket also takes
@@ -176,7 +176,7 @@ static void write_facet(struct fc_json *json, const char *field, const struct fa
     }
     for (size_t i = 0; i < count; i++) {
         if (detailed) {
-            fc_json_object(json, NULL);
+            fc_json_object(json, nullptr);
             fc_json_text(json, "name", values[i].name);
             fc_json_text(json, "display_name", values[i].title);
             fc_json_uint(json, "count", values[i].count);
@@ -192,12 +192,12 @@ static void write_facet(struct fc_json *json, const char *field, const struct fa
 
 enum fc_err fc_ckan_write_facets(struct fc_ckan_request *request, const struct fc_docs *docs)
 {
-    const char *fields[FC_CKAN_FACETS] = {0}; /* the names of the requested facets */
+    const char *fields[FC_CKAN_FACETS] = {}; /* the names of the requested facets */
     const char *limit_text = fc_ckan_param_text(request, "facet.limit", 0);
     bool unlimited = limit_text && strcmp(limit_text, "-1") == 0;
     uint64_t limit = unlimited ? UINT64_MAX : DEFAULT_FACET_LIMIT;
     uint64_t min_count = 1;
-    struct tally tally = {0};
+    struct tally tally = {};
     unsigned facets = 0;
     bool enabled = true;
     if (!fc_ckan_param_bool(request, "facet", &enabled) ||
@@ -212,7 +212,7 @@ enum fc_err fc_ckan_write_facets(struct fc_ckan_request *request, const struct f
             break;
         enum fc_ckan_facet facet = fc_ckan_facet_find(field);
         if (facet == FC_CKAN_FACETS || min_count == 0) {
-            return fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL,
+            return fc_ckan_refuse(request, FC_CKAN_SEARCH, nullptr,
                                   "facet.field supports organization, tags, groups, res_format "
                                   "and license_id, with a facet.mincount of 1 or more.");
         }
@@ -268,7 +268,7 @@ static enum fc_err sort_values(struct fc_ckan_request *request, struct tally *ta
     /* compare_counts sorts in descending order, and the other two in ascending order. */
     *reversed = fc_ascii_eq(direction, sorts_by_count ? "asc" : "desc");
 
-    int (*compare)(const void *, const void *) = NULL;
+    int (*compare)(const void *, const void *) = nullptr;
     if (sorts_by_count)
         compare = compare_counts;
     else if (fc_ascii_eq(field, "name"))
@@ -340,11 +340,11 @@ enum fc_err fc_ckan_facet_list(struct fc_ckan_request *request)
     for (size_t i = offset; err == FC_OK && i < total && (limit == 0 || i - offset < limit); i++) {
         const struct facet_value *value = &tally.values[reversed ? total - 1 - i : i];
         if (all_fields) {
-            fc_json_object(request->json, NULL);
+            fc_json_object(request->json, nullptr);
             write_value(request, value);
             fc_json_end(request->json);
         } else {
-            fc_json_text(request->json, NULL, value->name);
+            fc_json_text(request->json, nullptr, value->name);
         }
     }
     fc_json_end(request->json);
@@ -356,7 +356,7 @@ static enum fc_err show_organization(struct fc_ckan_request *request, const char
 {
     struct fc_ckan_organization owner;
     if (!fc_ckan_organization_find(fc_replica_ledger(request->replica), text, &owner))
-        return fc_ckan_refuse(request, FC_CKAN_NOT_FOUND, NULL, "Not found");
+        return fc_ckan_refuse(request, FC_CKAN_NOT_FOUND, nullptr, "Not found");
     const char *id = fc_hex_of(&owner.participant);
     enum fc_err err = fc_ckan_filter_term(request, FC_QUERY_PARTICIPANT, FC_QUERY_EQUAL,
                                           fc_span_str(id), request->packages);
@@ -372,7 +372,7 @@ static enum fc_err show_organization(struct fc_ckan_request *request, const char
 enum fc_err fc_ckan_write_facet_value(struct fc_ckan_request *request, enum fc_ckan_facet facet)
 {
     const char *text = fc_ckan_param_text(request, "id", 0);
-    const struct facet_value *found = NULL;
+    const struct facet_value *found = nullptr;
     char id[FC_CKAN_ID_BYTES];
     struct tally tally;
     if (!text)
@@ -384,7 +384,7 @@ enum fc_err fc_ckan_write_facet_value(struct fc_ckan_request *request, enum fc_c
     for (size_t i = 0; i < tally.count && !found; i++) {
         const char *name = tally.values[i].name;
         if (strcmp(text, name) == 0 ||
-            strcmp(text, fc_ckan_id_text(fc_ckan_id(NULL, fc_span_str(name)), id)) == 0) {
+            strcmp(text, fc_ckan_id_text(fc_ckan_id(nullptr, fc_span_str(name)), id)) == 0) {
             found = &tally.values[i];
             err = fc_subset_keep_value(request->replica, index_facets[facet],
                                        fc_span_str(found->key), false, request->packages);
@@ -392,7 +392,7 @@ enum fc_err fc_ckan_write_facet_value(struct fc_ckan_request *request, enum fc_c
         }
     }
     if (err == FC_OK && !found)
-        err = fc_ckan_refuse(request, FC_CKAN_NOT_FOUND, NULL, "Not found");
+        err = fc_ckan_refuse(request, FC_CKAN_NOT_FOUND, nullptr, "Not found");
     tally_finish(&tally);
     return err;
 }
@@ -404,7 +404,7 @@ enum fc_err fc_ckan_license_list(struct fc_ckan_request *request)
     size_t position = 0;
     fc_json_array(json, "result");
     while ((code = fc_code_next_with_iri(FC_CODES_LICENSE, &position))) {
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "id", code->code);
         fc_json_text(json, "title", code->name);
         fc_json_text(json, "url", code->iri);

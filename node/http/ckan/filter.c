@@ -20,17 +20,17 @@ static enum fc_err add_any_of_clause(struct fc_query *query, enum fc_query_field
 
 enum fc_err fc_ckan_find_all_packages(struct fc_replica *replica, struct fc_docs **docs)
 {
-    static const char *const kinds[] = {"dataset", "data service", "service", "resource", NULL};
-    static const char *const states[] = {"active", "deprecated", NULL};
+    static const char *const kinds[] = {"dataset", "data service", "service", "resource", nullptr};
+    static const char *const states[] = {"active", "deprecated", nullptr};
     struct fc_query query;
-    struct fc_query_result *result = NULL;
+    struct fc_query_result *result = nullptr;
     fc_query_init(&query);
     query.limit = 0; /* only the set of matches is wanted, not a page of hits */
     enum fc_err err = add_any_of_clause(&query, FC_QUERY_KIND, kinds);
     if (err == FC_OK)
         err = add_any_of_clause(&query, FC_QUERY_STATE, states);
     if (err == FC_OK)
-        err = fc_query_run_within(replica, &query, NULL, NULL, docs, &result);
+        err = fc_query_run_within(replica, &query, nullptr, nullptr, docs, &result);
     fc_query_result_destroy(result);
     return err;
 }
@@ -44,15 +44,15 @@ enum fc_err fc_ckan_index_open(struct fc_replica *replica, struct fc_ckan_index 
 enum fc_err fc_ckan_filter_query(struct fc_ckan_request *request, const struct fc_query *query,
                                  struct fc_docs *docs)
 {
-    struct fc_query_result *result = NULL;
-    struct fc_docs *found = NULL;
+    struct fc_query_result *result = nullptr;
+    struct fc_docs *found = nullptr;
     enum fc_err err = fc_query_run_within(request->replica, query, docs, &request->phrase_budget,
                                           &found, &result);
     /* The search also tries the text of CKAN's parameter "q" as a complete title. If too many
      * titles would have to be compared, it gives up and sets `at_most`, which means that `found`
      * may contain false matches. Such a result is refused. */
     if (err == FC_OK && result->at_most) {
-        err = fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL,
+        err = fc_ckan_refuse(request, FC_CKAN_SEARCH, nullptr,
                              "Too many titles begin like q to compare them all. Put the words in "
                              "fq, or quote a title as title:\"...\".");
     }
@@ -71,7 +71,7 @@ enum fc_err fc_ckan_filter_term(struct fc_ckan_request *request, enum fc_query_f
     query.limit = 0; /* only the set of matches is wanted, not a page of hits */
     enum fc_err err = fc_query_clause(&query, false);
     if (err != FC_OK || fc_query_term(&query, field, match, value) != FC_OK) {
-        return fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL, "A value must have 1 to %d bytes.",
+        return fc_ckan_refuse(request, FC_CKAN_SEARCH, nullptr, "A value must have 1 to %d bytes.",
                               FC_QUERY_TEXT_BYTES_MAX);
     }
     return fc_ckan_filter_query(request, &query, docs);
@@ -94,7 +94,7 @@ bool fc_ckan_organization_find(const struct fc_ledger *ledger, const char *text,
 static enum fc_err keep_all_if(bool condition, struct fc_docs *docs)
 {
     if (!condition)
-        fc_docs_and(docs, NULL); /* NULL is the empty set */
+        fc_docs_and(docs, nullptr); /* NULL is the empty set */
     return FC_OK;
 }
 
@@ -126,8 +126,8 @@ static bool text_matches(const struct fc_solr_node *node, const char *text)
 static enum fc_err refuse_term(struct fc_ckan_request *request, const struct fc_solr_node *node,
                                const char *expected)
 {
-    return fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL, "The field %.60s takes %s.", node->field,
-                          expected);
+    return fc_ckan_refuse(request, FC_CKAN_SEARCH, nullptr, "The field %.60s takes %s.",
+                          node->field, expected);
 }
 
 static enum fc_err keep_words(struct fc_ckan_request *request, const struct fc_solr_node *node,
@@ -262,7 +262,7 @@ static enum fc_err drop_exclusive_bound(struct fc_ckan_request *request, struct 
 static enum fc_err keep_ids(struct fc_ckan_request *request, const struct fc_solr_node *node,
                             struct fc_docs *docs)
 {
-    struct fc_short_key low = {0}, high;
+    struct fc_short_key low = {}, high;
     memset(&high, 0xff, sizeof high);
     if (is_wildcard(node))
         return FC_OK;
@@ -345,7 +345,7 @@ static enum fc_err keep_term(struct fc_ckan_request *request, const struct fc_so
         return keep_times(request, node, docs);
     if (fc_ckan_facet_find(node->field) < FC_CKAN_FACETS)
         return keep_facet_value(request, node, docs);
-    return fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL,
+    return fc_ckan_refuse(request, FC_CKAN_SEARCH, nullptr,
                           "The field \"%.60s\" is not supported. Use text, title, notes, "
                           "organization, owner_org, tags, groups, res_format, license_id, id, "
                           "name, publisher, metadata_modified, dataset_type or state.",
@@ -402,13 +402,13 @@ enum fc_err fc_ckan_filter_solr(struct fc_ckan_request *request, const char *par
     struct fc_solr *solr = malloc(sizeof *solr);
     enum fc_err err = solr ? FC_OK : FC_E_NOMEM;
     if (solr && !fc_solr_parse(solr, text)) {
-        err = fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL, "%s cannot be read. %s", parameter,
+        err = fc_ckan_refuse(request, FC_CKAN_SEARCH, nullptr, "%s cannot be read. %s", parameter,
                              solr->error);
     }
     if (err == FC_OK)
         request->term_count += solr->term_count;
     if (err == FC_OK && request->term_count > FC_SOLR_TERMS_MAX) {
-        err = fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL,
+        err = fc_ckan_refuse(request, FC_CKAN_SEARCH, nullptr,
                              "All filters together may have at most %d terms.", FC_SOLR_TERMS_MAX);
     }
     if (err == FC_OK)

@@ -35,7 +35,7 @@ struct writer {
  * formats. Otherwise returns its name, preferably in `language`. */
 static const char *code_or_name(const struct fc_desc_value *value, const char *language)
 {
-    return value->code ? value->code->code : fc_desc_value_name(value, NULL, language);
+    return value->code ? value->code->code : fc_desc_value_name(value, nullptr, language);
 }
 
 /* CKAN has one licence per package. Returns the first licence that the dataset itself states, or
@@ -45,7 +45,7 @@ static const struct fc_desc_value *license_of(const struct fc_description *about
     if (about->own_licenses.count > 0)
         return about->own_licenses.items;
     const bool is_shared = about->licenses.count == 1 && !fc_openness_has_unlicensed_file(about);
-    return is_shared ? about->licenses.items : NULL;
+    return is_shared ? about->licenses.items : nullptr;
 }
 
 /* Returns the date of issue in Unix milliseconds, or 0 if there is none from 1970 on. */
@@ -68,7 +68,7 @@ static uint64_t issued_time(const struct fc_description *about)
 static const char *pick_translation(const struct writer *writer, struct fc_desc_texts texts,
                                     const char *fallback)
 {
-    const struct fc_desc_text *text = fc_desc_text_for(texts, NULL, writer->about->language);
+    const struct fc_desc_text *text = fc_desc_text_for(texts, nullptr, writer->about->language);
     return text ? text->text : fallback;
 }
 
@@ -111,9 +111,10 @@ static void write_fields(struct writer *writer, const char *organization_id, uns
                                         modified,
                                         "active",
                                         "dataset",
-                                        about->homepages.count ? about->homepages.items[0] : NULL,
+                                        about->homepages.count ? about->homepages.items[0]
+                                                               : nullptr,
                                         about->version,
-                                        license ? code_or_name(license, about->language) : NULL,
+                                        license ? code_or_name(license, about->language) : nullptr,
                                         organization_id};
     for (unsigned i = 0; i < FIELDS; i++)
         if (fields == FC_CKAN_ALL_FIELDS || (fields & (1u << i)))
@@ -128,7 +129,7 @@ static const char *iri_of(const struct fc_desc_value *value)
 static void write_license(struct writer *writer, const struct fc_desc_value *license)
 {
     fc_json_text(writer->json, "license_title",
-                 license ? fc_desc_value_name(license, NULL, writer->about->language) : NULL);
+                 license ? fc_desc_value_name(license, nullptr, writer->about->language) : nullptr);
     if (license && iri_of(license))
         fc_json_text(writer->json, "license_url", iri_of(license));
 }
@@ -166,7 +167,7 @@ static void write_groups(struct writer *writer)
         value[len] = '\0';
         if (value[0] && add_if_unseen(writer, value)) {
             const char *title = fc_ckan_group_name(value, name);
-            fc_json_object(writer->json, NULL);
+            fc_json_object(writer->json, nullptr);
             fc_ckan_group_write(writer->json, name, title);
             fc_json_end(writer->json);
         }
@@ -181,7 +182,7 @@ static void write_tags(struct writer *writer)
     fc_json_array(writer->json, "tags");
     for (uint32_t i = 0; i < keywords.count; i++) {
         if (add_if_unseen(writer, keywords.items[i].text)) {
-            fc_json_object(writer->json, NULL);
+            fc_json_object(writer->json, nullptr);
             fc_ckan_tag_write(writer->json, keywords.items[i].text);
             fc_json_end(writer->json);
         }
@@ -196,7 +197,7 @@ static struct fc_ckan_id resource_id(const char *package_id, uint32_t number)
 {
     char name[FC_CKAN_ID_BYTES + 12];
     (void)snprintf(name, sizeof name, "%s/%" PRIu32, package_id, number);
-    return fc_ckan_id(NULL, fc_span_str(name));
+    return fc_ckan_id(nullptr, fc_span_str(name));
 }
 
 /* Returns the media type that a distribution states, such as "text/csv", or NULL. */
@@ -204,14 +205,14 @@ static const char *media_type_of(const struct fc_desc_distribution *distribution
 {
     static const char registry[] = "iana.org/assignments/media-types/";
     const struct fc_stmt_value *value =
-        distribution->node ? fc_stmt_values_named(distribution->node, "mediaType") : NULL;
+        distribution->node ? fc_stmt_values_named(distribution->node, "mediaType") : nullptr;
     const char *text = fc_stmt_text(value);
     if (!text)
-        return NULL;
+        return nullptr;
     const char *registered = strstr(text, registry);
     if (registered)
         return registered + strlen(registry);
-    return strchr(text, '/') && !fc_iri_ok(text) ? text : NULL;
+    return strchr(text, '/') && !fc_iri_ok(text) ? text : nullptr;
 }
 
 static void write_resource(struct writer *writer, const char *key, uint32_t position)
@@ -225,14 +226,14 @@ static void write_resource(struct writer *writer, const char *key, uint32_t posi
     fc_json_text(json, "package_id", writer->id);
     fc_json_uint(json, "position", position);
     fc_json_text(json, "state", "active");
-    fc_json_text(json, "name", pick_translation(writer, distribution->titles, NULL));
+    fc_json_text(json, "name", pick_translation(writer, distribution->titles, nullptr));
     fc_json_text(json, "description", pick_translation(writer, distribution->descriptions, ""));
     fc_json_text(json, "url", url ? url : "");
     fc_json_text(json, "format",
                  distribution->formats.count ? code_or_name(distribution->formats.items, language)
                                              : "");
     fc_json_text(json, "mimetype", media_type_of(distribution));
-    fc_json_text(json, "resource_type", distribution->service ? "api" : NULL);
+    fc_json_text(json, "resource_type", distribution->service ? "api" : nullptr);
     fc_json_null(json, "url_type");
     if (distribution->bytes > 0)
         fc_json_uint(json, "size", distribution->bytes);
@@ -240,13 +241,14 @@ static void write_resource(struct writer *writer, const char *key, uint32_t posi
         fc_json_null(json, "size");
 
     const char *license =
-        distribution->licenses.count ? iri_of(distribution->licenses.items) : NULL;
+        distribution->licenses.count ? iri_of(distribution->licenses.items) : nullptr;
     if (!license && distribution->licenses.count)
         license = code_or_name(distribution->licenses.items, language);
     const char *const optional[][2] = {
-        {"access_url", distribution->access_urls.count ? distribution->access_urls.items[0] : NULL},
+        {"access_url",
+         distribution->access_urls.count ? distribution->access_urls.items[0] : nullptr},
         {"download_url",
-         distribution->download_urls.count ? distribution->download_urls.items[0] : NULL},
+         distribution->download_urls.count ? distribution->download_urls.items[0] : nullptr},
         {"license", license},
         {"modified", distribution->modified},
         {"uri", distribution->iri}};
@@ -259,7 +261,7 @@ static void write_resource(struct writer *writer, const char *key, uint32_t posi
 void fc_ckan_extra_write(struct fc_json *json, const char *key, struct fc_span value)
 {
     if (value.len > 0) {
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "key", key);
         fc_json_span(json, "value", value);
         fc_json_end(json);
@@ -272,10 +274,10 @@ static void write_list_extra(struct writer *writer, const char *key, struct fc_d
     if (values.count == 0)
         return;
     struct fc_json *list = fc_json_create();
-    fc_json_array(list, NULL);
+    fc_json_array(list, nullptr);
     for (uint32_t i = 0; i < values.count; i++) {
         const char *iri = iri_of(&values.items[i]);
-        fc_json_text(list, NULL, iri ? iri : code_or_name(&values.items[i], NULL));
+        fc_json_text(list, nullptr, iri ? iri : code_or_name(&values.items[i], nullptr));
     }
     fc_json_end(list);
     fc_buf_clear(&writer->text);
@@ -289,9 +291,9 @@ static void write_list_extra(struct writer *writer, const char *key, struct fc_d
 static const char *first_iri(struct fc_desc_values values)
 {
     if (values.count == 0)
-        return NULL;
+        return nullptr;
     const char *iri = iri_of(values.items);
-    return iri ? iri : code_or_name(values.items, NULL);
+    return iri ? iri : code_or_name(values.items, nullptr);
 }
 
 static void append_polygon(struct fc_buf *text, const struct fc_bbox *box, double west, double east)
@@ -332,23 +334,23 @@ static void write_extras(struct writer *writer, const char *base)
     const struct fc_description *about = writer->about;
     const struct fc_desc_agent *publisher =
         about->publisher.iri || about->publisher.names.count ? &about->publisher : &about->provider;
-    const struct fc_desc_agent *contact = about->contacts.count ? about->contacts.items : NULL;
-    const struct fc_desc_value *place = about->places.count ? about->places.items : NULL;
+    const struct fc_desc_agent *contact = about->contacts.count ? about->contacts.items : nullptr;
+    const struct fc_desc_value *place = about->places.count ? about->places.items : nullptr;
     const char *const texts[][2] = {
-        {"identifier", about->identifiers.count ? about->identifiers.items[0] : NULL},
+        {"identifier", about->identifiers.count ? about->identifiers.items[0] : nullptr},
         {"issued", about->issued},
         {"modified", about->modified},
-        {"publisher_name", pick_translation(writer, publisher->names, NULL)},
+        {"publisher_name", pick_translation(writer, publisher->names, nullptr)},
         {"publisher_uri", publisher->iri},
-        {"contact_name", contact ? pick_translation(writer, contact->names, NULL) : NULL},
-        {"contact_email", contact ? contact->email : NULL},
+        {"contact_name", contact ? pick_translation(writer, contact->names, nullptr) : nullptr},
+        {"contact_email", contact ? contact->email : nullptr},
         {"frequency", first_iri(about->frequencies)},
         {"access_rights", first_iri(about->access_rights)},
-        {"spatial_uri", place ? place->iri : NULL},
+        {"spatial_uri", place ? place->iri : nullptr},
         {"spatial_text",
-         place && !place->iri ? fc_desc_value_name(place, NULL, about->language) : NULL},
-        {"temporal_start", about->period_count ? about->periods[0].start : NULL},
-        {"temporal_end", about->period_count ? about->periods[0].end : NULL},
+         place && !place->iri ? fc_desc_value_name(place, nullptr, about->language) : nullptr},
+        {"temporal_start", about->period_count ? about->periods[0].start : nullptr},
+        {"temporal_end", about->period_count ? about->periods[0].end : nullptr},
         {"fedcat_kind", about->kind},
         {"fedcat_status", fc_status_name(writer->entry.status)}};
 
@@ -416,7 +418,7 @@ static void write_remaining_fields(struct writer *writer, const struct fc_ckan_o
     fc_json_uint(json, "num_resources", writer->about->distribution_count);
     fc_json_array(json, "resources");
     for (uint32_t i = 0; i < writer->about->distribution_count; i++)
-        write_resource(writer, NULL, i);
+        write_resource(writer, nullptr, i);
     fc_json_end(json);
     write_extras(writer, base);
 }
@@ -441,15 +443,15 @@ struct loaded_package {
 static enum fc_err load_package(struct fc_replica *replica, const struct fc_query_document *package,
                                 struct fc_buf *content, struct loaded_package *out)
 {
-    out->extras = (struct fc_offer_extras){0};
+    out->extras = (struct fc_offer_extras){};
     enum fc_err err =
         fc_replica_content(replica, &package->participant, &package->key_hash, content);
     if (err == FC_OK)
         err = fc_offer_extras_get(replica, &package->participant, &package->key_hash, &out->extras);
     if (err == FC_OK) {
         const struct fc_document_extras extras = fc_offer_extras_view(&out->extras);
-        err = fc_document_index_cached(NULL, fc_buf_span(content), &extras, &out->document,
-                                       ignore_text, NULL);
+        err = fc_document_index_cached(nullptr, fc_buf_span(content), &extras, &out->document,
+                                       ignore_text, nullptr);
     }
     if (err != FC_OK)
         fc_offer_extras_finish(&out->extras);
@@ -468,7 +470,7 @@ enum fc_err fc_ckan_package_write(struct fc_json *json, const char *key, struct 
 {
     struct loaded_package loaded;
     struct fc_ckan_organization owner;
-    struct fc_buf entry_buf = {0};
+    struct fc_buf entry_buf = {};
     struct writer writer = {json, package, &loaded.document, .about = &loaded.document.about};
     fc_buf_clear(content);
     const enum fc_err err = load_package(replica, package, content, &loaded);
@@ -504,7 +506,7 @@ enum fc_err fc_ckan_resource_write(struct fc_json *json, const char *key,
 {
     struct loaded_package loaded;
     const struct fc_description *about = &loaded.document.about;
-    struct fc_buf content = {0};
+    struct fc_buf content = {};
     struct writer writer = {json, package, &loaded.document, .about = about};
     fc_ckan_id_text(fc_ckan_package_id(package), writer.id);
     enum fc_err err = load_package(replica, package, &content, &loaded);

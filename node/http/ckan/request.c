@@ -118,11 +118,11 @@ static enum fc_err add_json(struct fc_ckan_request *request, const char *name,
 static enum fc_err parse_json(struct fc_ckan_request *request, struct fc_span text,
                               const struct fc_json_view **value)
 {
-    struct fc_error error = {0};
-    enum fc_err err = fc_json_view_read(&request->arena, text, NULL, value, &error);
+    struct fc_error error = {};
+    enum fc_err err = fc_json_view_read(&request->arena, text, nullptr, value, &error);
     if (err == FC_OK || err == FC_E_NOMEM)
         return err;
-    return fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, NULL,
+    return fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, nullptr,
                           "The JSON is not valid at line %u, column %u: %s.", error.line,
                           error.column, error.text);
 }
@@ -134,7 +134,7 @@ static enum fc_err add_parameter(struct fc_ckan_request *request, struct fc_span
     if (!copy)
         return FC_E_NOMEM;
     if (strlen(copy) != name.len || !fc_utf8_valid(name)) {
-        return fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, NULL,
+        return fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, nullptr,
                               "A parameter's name must be UTF-8 text.");
     }
 
@@ -154,7 +154,7 @@ static enum fc_err add_parameter(struct fc_ckan_request *request, struct fc_span
  * string, so that it takes the same path as those of a JSON body. */
 static enum fc_err read_form(struct fc_ckan_request *request, struct fc_span rest)
 {
-    struct fc_buf name = {0}, value = {0};
+    struct fc_buf name = {}, value = {};
     struct fc_span raw_name, raw_value;
     enum fc_err err = FC_OK;
     while (err == FC_OK && fc_query_next(&rest, &raw_name, &raw_value)) {
@@ -164,7 +164,7 @@ static enum fc_err read_form(struct fc_ckan_request *request, struct fc_span res
         if (err == FC_OK)
             err = fc_percent_decode(raw_value, true, &value);
         if (err == FC_E_FORMAT) {
-            err = fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, NULL,
+            err = fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, nullptr,
                                  "A parameter has an invalid percent escape; write %% as %%25.");
         }
         if (err == FC_OK && name.len > 0) {
@@ -179,7 +179,7 @@ static enum fc_err read_form(struct fc_ckan_request *request, struct fc_span res
 
 enum fc_err fc_ckan_request_read(struct fc_ckan_request *request)
 {
-    const struct fc_json_view *object = NULL;
+    const struct fc_json_view *object = nullptr;
     struct fc_span body = fc_http_body(request->call);
     enum fc_err err = read_form(request, fc_http_query_string(request->call));
     if (fc_ascii_begins(body, "\xef\xbb\xbf")) /* a byte order mark */
@@ -190,7 +190,7 @@ enum fc_err fc_ckan_request_read(struct fc_ckan_request *request)
 
     /* Refuse a JSON array, and multipart/form-data, which is what fc_is_form tests for. */
     if (body.data[0] == '[' || fc_is_form(fc_http_header(request->call, "Content-Type"))) {
-        return fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, NULL,
+        return fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, nullptr,
                               "The body must be a JSON object or a URL-encoded form.");
     }
     /* The body decides, not the Content-Type, because curl -d labels JSON as a form. */
@@ -217,7 +217,7 @@ const char *fc_ckan_param_text(const struct fc_ckan_request *request, const char
             return request->parameters[i].value;
         index--;
     }
-    return NULL;
+    return nullptr;
 }
 
 bool fc_ckan_param_bool(struct fc_ckan_request *request, const char *name, bool *out)

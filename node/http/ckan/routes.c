@@ -79,7 +79,7 @@ static void write_error(struct fc_json *json, const char *type, const char *para
     fc_json_text(json, "__type", type);
     if (parameter && strcmp(parameter, "__type") != 0) {
         fc_json_array(json, parameter);
-        fc_json_text(json, NULL, message);
+        fc_json_text(json, nullptr, message);
         fc_json_end(json);
     } else {
         fc_json_text(json, "message", message);
@@ -92,7 +92,7 @@ static struct fc_json *open_response(struct fc_http_call *call)
     char base[FC_HTTP_BASE_BYTES], help[FC_HTTP_BASE_BYTES + 8];
     struct fc_json *json = fc_json_create();
     (void)snprintf(help, sizeof help, "%s/api/3", fc_http_base(call, base));
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "help", help);
     return json;
 }
@@ -108,12 +108,12 @@ static void reply_error(struct fc_http_call *call, unsigned status, const char *
 
 static void write_server_error(struct fc_json *json, const char *detail)
 {
-    write_error(json, "Request Error", NULL, detail);
+    write_error(json, "Request Error", nullptr, detail);
 }
 
 static void refuse_access(struct fc_http_call *call, unsigned status, const char *detail)
 {
-    reply_error(call, status, "Authorization Error", NULL, detail);
+    reply_error(call, status, "Authorization Error", nullptr, detail);
 }
 
 /* Whether an error must be sent as plain text instead of JSON. CKAN's harvester ignores the HTTP
@@ -148,7 +148,7 @@ static void reply_failure(const struct fc_ckan_request *request, enum fc_err err
         reply_error(request->call, errors[request->error].status, errors[request->error].type,
                     request->bad_parameter, request->message);
     } else {
-        reply_error(request->call, 500, "Internal Server Error", NULL, fc_err_text(err));
+        reply_error(request->call, 500, "Internal Server Error", nullptr, fc_err_text(err));
     }
 }
 
@@ -156,7 +156,7 @@ static void reply_result(struct fc_http_call *call)
 {
     struct fc_ckan_request *request = fc_http_kept(call);
     struct fc_json *json = request->json;
-    request->json = NULL;
+    request->json = nullptr;
     fc_json_end(json);
     fc_http_reply_json(call, 200, json);
 }
@@ -172,7 +172,7 @@ static void run_action(struct fc_http_call *call);
 static void continue_later(struct fc_http_call *call)
 {
     const struct fc_ckan_request *request = fc_http_kept(call);
-    bool checks_phrases = request->phrase_budget.checks != NULL;
+    bool checks_phrases = request->phrase_budget.checks != nullptr;
     struct fc_replica *replica = fc_http_replica(call);
     if (!replica)
         return;
@@ -212,7 +212,7 @@ static void run_action(struct fc_http_call *call)
 
     fc_json_destroy(request->json);
     fc_docs_destroy(request->packages);
-    request->packages = NULL;
+    request->packages = nullptr;
     request->json = open_response(call);
     fc_json_bool(request->json, "success", true);
 
@@ -260,7 +260,7 @@ static void handle_action(struct fc_http_call *call)
     if (request->action) {
         err = fc_ckan_request_read(request);
     } else {
-        err = fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, NULL,
+        err = fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, nullptr,
                              "Action name not known. This node has only the read "
                              "actions that /api/3 lists.");
     }
@@ -273,11 +273,11 @@ static void handle_action(struct fc_http_call *call)
 static void get_version(struct fc_http_call *call)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_uint(json, "version", 3);
     fc_json_array(json, "actions");
     for (size_t i = 0; i < sizeof actions / sizeof actions[0]; i++)
-        fc_json_text(json, NULL, actions[i].name);
+        fc_json_text(json, nullptr, actions[i].name);
     fc_json_end(json);
     fc_json_end(json);
     fc_http_reply_json(call, 200, json);

@@ -54,7 +54,7 @@ static enum fc_err read_field_list(struct fc_ckan_request *request, struct page 
             break;
         for (struct fc_span name = next_word(&at); name.len > 0; name = next_word(&at)) {
             if (!fc_ckan_field_bit(name)) {
-                return fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL,
+                return fc_ckan_refuse(request, FC_CKAN_SEARCH, nullptr,
                                       "fl supports id, name, title, notes, metadata_created, "
                                       "metadata_modified, state, type, url, version, license_id "
                                       "and owner_org. Leave it out to get whole packages.");
@@ -105,7 +105,7 @@ static enum fc_err read_sort(struct fc_ckan_request *request, struct page *page)
             continue; /* all scores are equal */
         if (!valid_direction || !add_sort_key(page, position++, field, descending)) {
             return fc_ckan_refuse(
-                request, FC_CKAN_SEARCH, NULL,
+                request, FC_CKAN_SEARCH, nullptr,
                 "sort must be \"score desc\", or metadata_modified, "
                 "title_string, name or id with asc or desc. "
                 "Only score may be followed by another key: metadata_modified desc.");
@@ -123,7 +123,7 @@ static enum fc_err apply_search_text(struct fc_ckan_request *request, struct pag
                                      struct fc_docs *docs)
 {
     const char *text = fc_ckan_param_text(request, "q", 0);
-    struct fc_query_fault error = {0};
+    struct fc_query_fault error = {};
     if (!text || strcmp(text, "\"\"") == 0 || strcmp(text, "''") == 0)
         return FC_OK;
     if (strpbrk(text, ":()[]{}^~&|\\") || !fc_query_has_word(fc_span_str(text)))
@@ -136,7 +136,7 @@ static enum fc_err apply_search_text(struct fc_ckan_request *request, struct pag
         return fc_ckan_filter_solr(request, "q", text, docs);
     }
     if (err != FC_OK || error.text[0])
-        return fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL, "q cannot be read. %s", error.text);
+        return fc_ckan_refuse(request, FC_CKAN_SEARCH, nullptr, "q cannot be read. %s", error.text);
     return fc_ckan_filter_query(request, &page->query, docs);
 }
 
@@ -171,7 +171,7 @@ static enum fc_err select_ranked_page(struct fc_ckan_request *request, const str
 {
     struct fc_query *query = &page->query;
     if (page->start > RANKED_START_MAX) {
-        return fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL,
+        return fc_ckan_refuse(request, FC_CKAN_SEARCH, nullptr,
                               "start may be at most %d when sorting by score or title. Use "
                               "sort=id asc or sort=metadata_modified desc.",
                               RANKED_START_MAX);
@@ -220,7 +220,7 @@ static enum fc_err write_packages(struct fc_ckan_request *request, const char *k
                                   struct page *page)
 {
     char base[FC_HTTP_BASE_BYTES];
-    struct fc_buf content = {0};
+    struct fc_buf content = {};
     enum fc_err err = FC_OK;
     size_t bytes = 0;
     fc_http_base(request->call, base);
@@ -277,7 +277,7 @@ static enum fc_err search_packages(struct fc_ckan_request *request, struct page 
     fc_json_text(request->json, "sort", sort ? sort : "score desc, metadata_modified desc");
     fc_json_array(request->json, "results");
     if (err == FC_OK)
-        err = write_packages(request, NULL, page);
+        err = write_packages(request, nullptr, page);
     fc_json_end(request->json);
     fc_json_end(request->json);
     return err;
@@ -295,7 +295,7 @@ static enum fc_err show_package(struct fc_ckan_request *request, struct page *pa
     if (err == FC_OK)
         err = select_page(request, request->packages, page);
     if (err == FC_OK && page->count == 0) {
-        return fc_ckan_refuse(request, FC_CKAN_NOT_FOUND, NULL,
+        return fc_ckan_refuse(request, FC_CKAN_NOT_FOUND, nullptr,
                               "Not found. The id is a UUID, as package_search returns it.");
     }
     if (err != FC_OK)
@@ -308,7 +308,7 @@ static enum fc_err show_package(struct fc_ckan_request *request, struct page *pa
  * for. This is one step of that task. */
 static enum fc_err index_resources(void *index, struct fc_replica *replica, uint64_t until_us)
 {
-    return fc_name_index_update(index, replica, until_us, fc_ckan_index_resource_ids, NULL);
+    return fc_name_index_update(index, replica, until_us, fc_ckan_index_resource_ids, nullptr);
 }
 
 /* Looks up which entry has the resource `id`. If the index does not know the id, starts a
@@ -363,7 +363,7 @@ static enum fc_err show_resource(struct fc_ckan_request *request, struct page *p
     if (err == FC_OK && page->count > 0)
         err = fc_ckan_resource_write(request->json, "result", request->replica, package, id);
     if (err == FC_E_MISSING || (err == FC_OK && page->count == 0))
-        return fc_ckan_refuse(request, FC_CKAN_NOT_FOUND, NULL, "Not found");
+        return fc_ckan_refuse(request, FC_CKAN_NOT_FOUND, nullptr, "Not found");
     return err;
 }
 
@@ -380,7 +380,7 @@ static enum fc_err write_recent(struct fc_ckan_request *request, const char *key
     enum fc_err err = select_page(request, request->packages, page);
     fc_json_array(request->json, key);
     if (err == FC_OK)
-        err = write_packages(request, NULL, page);
+        err = write_packages(request, nullptr, page);
     fc_json_end(request->json);
     free(page);
     return err;
@@ -395,7 +395,7 @@ static enum fc_err write_short_list(struct fc_ckan_request *request, struct page
     enum fc_err err = select_page(request, request->packages, page);
     fc_json_array(request->json, "result");
     for (size_t i = 0; err == FC_OK && i < page->count; i++) {
-        fc_json_text(request->json, NULL,
+        fc_json_text(request->json, nullptr,
                      fc_ckan_id_text(fc_ckan_package_id(&page->packages[i]), name));
     }
     fc_json_end(request->json);
@@ -522,6 +522,6 @@ void fc_ckan_write_long_list(void *kept)
         fc_sort_unique(request->ids, request->id_count, sizeof *request->ids, compare_ids);
     fc_json_array(request->json, "result");
     for (size_t i = request->offset; i < count && i - request->offset < request->limit; i++)
-        fc_json_text(request->json, NULL, fc_ckan_id_text(request->ids[i], name));
+        fc_json_text(request->json, nullptr, fc_ckan_id_text(request->ids[i], name));
     fc_json_end(request->json);
 }

@@ -34,7 +34,7 @@ static void *fail(struct parser *parser, const char *problem)
         (void)snprintf(parser->solr->error, sizeof parser->solr->error, "%s (at byte %zu).",
                        problem, (size_t)(parser->at - parser->text) + 1);
     }
-    return NULL;
+    return nullptr;
 }
 
 static struct fc_solr_node *new_node(struct parser *parser, enum fc_solr_kind kind)
@@ -97,7 +97,7 @@ static bool read_bound(struct parser *parser, struct fc_solr_bound *bound)
         bound->value = read_quoted(parser);
     else if (!strchr("]}", *parser->at))
         bound->value = copy_until(parser, BLANKS "]}");
-    return bound->value != NULL;
+    return bound->value != nullptr;
 }
 
 static struct fc_solr_node *read_range(struct parser *parser, struct fc_solr_node *node)
@@ -118,7 +118,7 @@ static struct fc_solr_node *read_value(struct parser *parser, const char *field)
 {
     struct fc_solr_node *node = new_node(parser, FC_SOLR_WORD);
     if (!node)
-        return NULL;
+        return nullptr;
     node->field = field;
     if (accept_token(parser, "{!"))
         return fail(parser, "Local parameters are not supported");
@@ -133,7 +133,7 @@ static struct fc_solr_node *read_value(struct parser *parser, const char *field)
         node->kind = FC_SOLR_QUOTED;
         node->value = read_quoted(parser);
         if (!node->value)
-            return NULL;
+            return nullptr;
     } else {
         node->value = copy_until(parser, BLANKS "()[]{}\":^~*?/");
         if (*parser->at == '*') {
@@ -208,7 +208,7 @@ static struct fc_solr_node *read_alternatives(struct parser *parser, const char 
 /* Clauses that must all match, as CKAN's default operator is AND. */
 static struct fc_solr_node *read_list(struct parser *parser, const char *field)
 {
-    struct fc_solr_node *list = new_node(parser, FC_SOLR_AND), *last = NULL;
+    struct fc_solr_node *list = new_node(parser, FC_SOLR_AND), *last = nullptr;
     while (list) {
         bool has_explicit_and = last && (accept_token(parser, "AND") || accept_token(parser, "&&"));
         parser->at += strspn(parser->at, BLANKS);
@@ -218,7 +218,7 @@ static struct fc_solr_node *read_list(struct parser *parser, const char *field)
             break;
         struct fc_solr_node *next = read_alternatives(parser, field);
         if (!next)
-            return NULL;
+            return nullptr;
         if (has_explicit_and && (last->kind == FC_SOLR_OR || next->kind == FC_SOLR_OR))
             return fail(parser, "AND next to OR is ambiguous; add parentheses");
         if (last)
@@ -242,5 +242,5 @@ bool fc_solr_parse(struct fc_solr *solr, const char *text)
     solr->root = read_list(&parser, "text");
     if (solr->root && *parser.at)
         solr->root = fail(&parser, "A closing parenthesis has no opening one");
-    return solr->root != NULL;
+    return solr->root != nullptr;
 }

@@ -79,7 +79,7 @@ static bool apply_operation(const char **at, int64_t *time_ms)
         size_t digits = strspn(*at, "0123456789");
         if (!strchr("+-", operation) || digits == 0 || digits > COUNT_DIGITS)
             return false;
-        count = strtol(*at, NULL, 10);
+        count = strtol(*at, nullptr, 10);
         if (operation == '-')
             count = -count;
         *at += digits;

@@ -26,7 +26,7 @@ static enum fc_err find_content(void *ctx, const char *id, struct fc_buf *conten
         resolver->options->readable ? resolver->options->readable : &single_replica;
     struct fc_replica *replica;
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(id));
-    struct fc_buf entry_buf = {0};
+    struct fc_buf entry_buf = {};
     struct fc_entry entry;
     if (resolver->options->refers)
         resolver->options->refers(resolver->options->refers_ctx, resolver->entry, &key_hash);
@@ -48,11 +48,11 @@ static enum fc_err find_content(void *ctx, const char *id, struct fc_buf *conten
 /* Appends the endpoint URL of the service whose key is `id`, or returns FC_E_MISSING. */
 static enum fc_err find_endpoint(void *ctx, const char *id, struct fc_buf *endpoint)
 {
-    struct fc_buf content = {0};
-    struct fc_document document = {.key = NULL};
+    struct fc_buf content = {};
+    struct fc_document document = {.key = nullptr};
     enum fc_err err = find_content(ctx, id, &content);
     if (err == FC_OK) {
-        err = fc_document_read(fc_buf_span(&content), &document, NULL);
+        err = fc_document_read(fc_buf_span(&content), &document, nullptr);
         if (err != FC_E_NOMEM)
             err = document.endpoint ? FC_OK : FC_E_MISSING;
     }

@@ -12,7 +12,7 @@ static void write_reason(struct fc_json *json, const char *type, const char *rea
     fc_dsp_context(json);
     fc_json_text(json, "@type", type);
     fc_json_array(json, "reason");
-    fc_json_text(json, NULL, reason);
+    fc_json_text(json, nullptr, reason);
     fc_json_end(json);
 }
 
@@ -26,7 +26,7 @@ void fc_dsp_refuse(struct fc_http_call *call, unsigned status, const char *code,
     vsnprintf(reason, sizeof reason, format, args);
     va_end(args);
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     write_reason(json, "CatalogError", reason);
     fc_json_text(json, "code", code);
     fc_json_end(json);
@@ -52,14 +52,15 @@ void fc_dsp_fault(struct fc_json *json, const char *detail)
 static void refuse_process(struct fc_http_call *call, const char *type, const char *reason)
 {
     static const char *const names[] = {"consumerPid", "providerPid"};
-    struct fc_json_value *message = NULL;
+    struct fc_json_value *message = nullptr;
     struct fc_json *json = fc_json_create();
-    enum fc_err err = fc_json_parse(fc_http_body(call), &message, NULL);
-    fc_json_object(json, NULL);
+    enum fc_err err = fc_json_parse(fc_http_body(call), &message, nullptr);
+    fc_json_object(json, nullptr);
     write_reason(json, type, reason);
     fc_json_text(json, "code", "BROKER");
     for (size_t i = 0; i < 2; i++) {
-        const char *pid = err == FC_OK ? fc_json_as_text(fc_dsp_member(message, names[i])) : NULL;
+        const char *pid =
+            err == FC_OK ? fc_json_as_text(fc_dsp_member(message, names[i])) : nullptr;
         fc_json_text(json, names[i], pid ? pid : "urn:fedcat:none");
     }
     fc_json_end(json);

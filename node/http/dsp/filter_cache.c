@@ -159,8 +159,8 @@ static enum fc_err invalidate_changed(struct fc_dsp_tally *tally, struct fc_repl
 {
     /* A scan without a key filter lists the deletions. */
     const struct fc_change_scan scan = {tally->participant, tally->stamp.version,
-                                        lists_deletions ? NULL : accept_any_key};
-    struct fc_change_cursor cursor = {0};
+                                        lists_deletions ? nullptr : accept_any_key};
+    struct fc_change_cursor cursor = {};
     uint64_t rows = 0;
     while (rows <= fc_dsp_tally_size(tally)) {
         enum fc_err err = fc_change_scan_next(replica, &scan, &cursor, &rows);
@@ -226,7 +226,7 @@ static void clear_filter(struct filter *filter)
         fc_cache_claim_set(&filter->feeds[i].claim, 0);
     }
     free(filter->feeds);
-    *filter = (struct filter){0};
+    *filter = (struct filter){};
 }
 
 struct fc_dsp_tallies *fc_dsp_tallies_create(void)
@@ -278,7 +278,7 @@ static struct fc_dsp_tally *find_or_add_tally(struct filter *filter,
     if (at < filter->count && fc_hash_eq(&filter->feeds[at].participant, participant))
         return &filter->feeds[at];
     if (!fc_list_room(filter->feeds, filter->count, filter->cap))
-        return NULL;
+        return nullptr;
     struct fc_dsp_tally *tally = &filter->feeds[at];
     memmove(tally + 1, tally, (filter->count - at) * sizeof *tally);
     filter->count++;
@@ -307,6 +307,6 @@ enum fc_err fc_dsp_tallies_open(struct fc_dsp_tallies *tallies, struct fc_replic
         err = apply_feed_changes(tally, replica, &now);
     if (!fits || err == FC_E_BOUND)
         err = reset_tally(tally, feed->entries);
-    tally->stamp = err == FC_OK ? now : (struct fc_feed_stamp){0};
+    tally->stamp = err == FC_OK ? now : (struct fc_feed_stamp){};
     return err;
 }

@@ -97,7 +97,7 @@ struct fc_dsp_like *fc_dsp_like_create(struct fc_span pattern, bool fold)
     const size_t words = length / 64 + 1;
     struct fc_dsp_like *like = calloc(1, sizeof *like + ROWS * words * sizeof(uint64_t));
     if (!like)
-        return NULL;
+        return nullptr;
     *like = (struct fc_dsp_like){length, words, fold};
 
     /* Then set each symbol's bit in its row. A % marks the position that follows it. */

@@ -42,7 +42,7 @@ struct matcher {
 
 static bool parse_number(const char *text, double *out)
 {
-    char *end = NULL;
+    char *end = nullptr;
     *out = strtod(text, &end);
     return *text && *end == 0 && !isnan(*out);
 }
@@ -145,13 +145,13 @@ static bool any_text_matches(const struct matcher *matcher, char *const *values,
 static const char *skip_path_step(const char *path, const char *name)
 {
     if (!name)
-        return NULL;
+        return nullptr;
     const size_t len = strlen(name);
     if (strncmp(path, name, len) != 0)
-        return NULL;
+        return nullptr;
     if (path[len] == '\n')
         return path + len + 1;
-    return path[len] == '\0' ? path + len : NULL;
+    return path[len] == '\0' ? path + len : nullptr;
 }
 
 static bool value_matches(const struct matcher *matcher, const struct fc_dsp_value *value,
@@ -286,9 +286,9 @@ bool fc_dsp_query_matches(const struct fc_dsp_query *query, const struct fc_dsp_
                           uint64_t *cost_ns)
 {
     const struct fc_statements *statements = &offer->document.statements;
-    struct fc_dsp_scratch scratch = {0};
+    struct fc_dsp_scratch scratch = {};
     struct matcher matcher = {.cost_ns = cost_ns};
-    const struct fc_dsp_value *tree = NULL; /* built when the first criterion needs it */
+    const struct fc_dsp_value *tree = nullptr; /* built when the first criterion needs it */
     bool matches = true;
 
     while (matcher.number < query->count && matches) {
@@ -339,7 +339,7 @@ struct prefilter {
 
 static bool contains(struct fc_span content, const char *text, size_t len)
 {
-    return memmem(content.data, content.len, text, len) != NULL;
+    return memmem(content.data, content.len, text, len) != nullptr;
 }
 
 /* The prefilter gives up once it has cost as much as parsing the document would. */

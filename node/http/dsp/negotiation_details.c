@@ -32,8 +32,8 @@ static struct fc_span publisher_did(struct fc_replica *replica, const struct fc_
 {
     struct fc_participant participant;
     bool known = fc_ledger_participant(fc_replica_ledger(replica), id, &participant) == FC_OK;
-    struct fc_span url = known ? participant.certificate->certificate.url : fc_span(NULL, 0);
-    return fc_span_begins(url, fc_span_str("did:")) ? url : fc_span(NULL, 0);
+    struct fc_span url = known ? participant.certificate->certificate.url : fc_span(nullptr, 0);
+    return fc_span_begins(url, fc_span_str("did:")) ? url : fc_span(nullptr, 0);
 }
 
 /* Returns the participantId property of the dataset that the document describes, or NULL. */
@@ -50,9 +50,9 @@ static const char *issuer_if_provider(const struct fc_document *document)
     static const char method[] = "did:web:";
     const char *issuer = document->issuer;
     if (!issuer || !document->provider || strncmp(issuer, method, strlen(method)) != 0)
-        return NULL;
+        return nullptr;
     struct fc_span host = fc_url_host(fc_span_str(document->provider));
-    return fc_span_eq(host, fc_span_str(issuer + strlen(method))) ? issuer : NULL;
+    return fc_span_eq(host, fc_span_str(issuer + strlen(method))) ? issuer : nullptr;
 }
 
 /* Returns the id by which connectors know the provider. They identify each other by DIDs, so the
@@ -95,7 +95,7 @@ static const char *choose_asset_id(const struct fc_json_value *dataset,
                                    const struct fc_document *document)
 {
     const char *id = fc_json_get_text(dataset, "@id");
-    struct fc_buf iri_buf = {0};
+    struct fc_buf iri_buf = {};
     const bool id_is_entry_key =
         document->key && document->subject && id &&
         fc_span_eq(fc_span_str(id), fc_iri_strict(fc_span_str(document->key), &iri_buf));
@@ -108,7 +108,7 @@ static const char *choose_asset_id(const struct fc_json_value *dataset,
 static const char *first_endpoint(const struct fc_json_value *dataset)
 {
     const struct fc_json_value *list = fc_json_get(dataset, "distribution");
-    const char *endpoint = NULL;
+    const char *endpoint = nullptr;
     for (size_t i = 0; i < fc_json_count(list) && !endpoint; i++) {
         endpoint =
             fc_json_get_text(fc_json_get(fc_json_at(list, i), "accessService"), "endpointURL");
@@ -138,10 +138,10 @@ static const char *choose_connector_url(const struct fc_json_value *dataset,
 {
     const char *endpoint = first_endpoint(dataset);
     if (!endpoint)
-        return NULL;
+        return nullptr;
     if (document->about.connector)
         return document->about.connector;
-    return is_from_connector(dataset, document) ? endpoint : NULL;
+    return is_from_connector(dataset, document) ? endpoint : nullptr;
 }
 
 /* -- output ------------------------------------------------------------------------------------ */
@@ -156,13 +156,13 @@ static enum fc_err write_details(const struct fc_json_value *dataset,
     if (!connector)
         return FC_OK;
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "connector", connector);
     fc_show_span_json(json, "participant_id", participant);
     fc_json_text(json, "asset_id", choose_asset_id(dataset, document));
     fc_json_array(json, "offer_ids");
     for (size_t i = 0; i < fc_json_count(offers); i++)
-        fc_json_text(json, NULL, fc_json_get_text(fc_json_at(offers, i), "@id"));
+        fc_json_text(json, nullptr, fc_json_get_text(fc_json_at(offers, i), "@id"));
     fc_json_end(json);
     fc_json_end(json);
     enum fc_err err = fc_json_write(json, out);
@@ -177,18 +177,18 @@ enum fc_err fc_dsp_negotiation(struct fc_interop *interop, const struct fc_reada
     /* The conversion uses `sharing` to detect policy ids that several datasets share. */
     struct fc_dsp_sharing sharing = {.index = fc_interop_policy_index(interop),
                                      .until_us = fc_clock_mono_us() + FC_HTTP_SLICE_US};
-    struct fc_buf content = {0}, dataset_json = {0};
-    struct fc_json_value *dataset = NULL;
-    struct fc_document document = {.key = NULL};
+    struct fc_buf content = {}, dataset_json = {};
+    struct fc_json_value *dataset = nullptr;
+    struct fc_document document = {.key = nullptr};
     fc_dsp_sharing_use(&sharing, readable);
     enum fc_err err =
         fc_dsp_dataset_of(&sharing, from, participant, entry, &content, &dataset_json);
     fc_dsp_sharing_finish(&sharing);
 
     if (err == FC_OK)
-        err = fc_json_parse(fc_buf_span(&dataset_json), &dataset, NULL);
+        err = fc_json_parse(fc_buf_span(&dataset_json), &dataset, nullptr);
     if (err == FC_OK)
-        err = fc_document_describe(fc_buf_span(&content), &document, NULL);
+        err = fc_document_describe(fc_buf_span(&content), &document, nullptr);
     if (err == FC_OK)
         err = write_details(dataset, &document, publisher_did(readable->replica, participant), out);
 

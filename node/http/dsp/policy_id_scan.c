@@ -102,7 +102,7 @@ static void report_id(struct scanner *scanner, struct fc_span id)
 /* Whether a member's name, without its prefix, is one that gives an object its id. */
 static bool is_id_key(struct fc_span key)
 {
-    static const char *const names[] = {"@id", "id", "uid", NULL};
+    static const char *const names[] = {"@id", "id", "uid", nullptr};
     const uint8_t *colon = memrchr(key.data, ':', key.len);
     size_t start = colon ? (size_t)(colon + 1 - key.data) : 0;
     return fc_span_is_one_of(fc_span_from(key, start), names);

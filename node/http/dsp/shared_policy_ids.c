@@ -61,7 +61,7 @@ static enum fc_err index_entry(void *ctx, struct fc_name_index *index,
     struct indexer indexer = {.index = index, .entry = entry};
     const struct fc_dsp_look options = {
         .replica = sharing->replica, .shares = index_policy, .ctx = &indexer};
-    struct fc_buf dataset = {0};
+    struct fc_buf dataset = {};
     enum fc_dsp_outcome outcome;
     enum fc_err err = FC_OK;
     if (!fc_policy_id_scan(content, index_form, &indexer))
@@ -103,7 +103,7 @@ static enum fc_err verify_candidate(void *ctx, const struct fc_hash *participant
     struct search *search = ctx;
     const struct fc_dsp_look options = {
         .replica = search->sharing->replica, .shares = compare_policy, .ctx = search};
-    struct fc_buf content = {0}, dataset = {0};
+    struct fc_buf content = {}, dataset = {};
     enum fc_dsp_outcome outcome;
     search->entry_has_policy = false;
     enum fc_err err = fc_dsp_look_at(&options, participant, entry, &content, &dataset, &outcome);

@@ -29,7 +29,7 @@ static bool next_operation(const struct reference *reference, struct operation *
     while (!at->path ||
            !(at->method = fc_json_next(at->path_item, &at->method_cursor, &at->value))) {
         at->path = fc_json_next(paths, &at->path_cursor, &at->path_item);
-        at->method_cursor = NULL;
+        at->method_cursor = nullptr;
         if (!at->path)
             return false;
     }
@@ -57,18 +57,18 @@ static void put_heading(struct fc_html_page *page, const char *title, const char
                         const char *folder, const char *item)
 {
     fc_buf_format(&page->title, "%s · API reference", title);
-    fc_markup(&page->main, NULL,
+    fc_markup(&page->main, nullptr,
               "<nav class=\"small\" aria-label=\"Breadcrumb\"><a href=\"%s/api\">API reference</a>",
               page->root);
     if (parent)
-        fc_markup(&page->main, NULL, " / <a href=\"%s/api/%s%s\">%s</a>", page->root, folder, item,
-                  parent);
-    fc_markup(&page->main, NULL, "</nav>\n<h1>%s</h1>\n", title);
+        fc_markup(&page->main, nullptr, " / <a href=\"%s/api/%s%s\">%s</a>", page->root, folder,
+                  item, parent);
+    fc_markup(&page->main, nullptr, "</nav>\n<h1>%s</h1>\n", title);
 }
 
 static void begin_section(struct fc_html_page *page, const char *heading)
 {
-    fc_markup(&page->main, NULL, "<section class=\"card stack\">\n<h2>%s</h2>\n", heading);
+    fc_markup(&page->main, nullptr, "<section class=\"card stack\">\n<h2>%s</h2>\n", heading);
 }
 
 static void end_section(struct fc_html_page *page)
@@ -79,12 +79,12 @@ static void end_section(struct fc_html_page *page)
 static void put_method_and_path(struct fc_html_page *page, const struct operation *operation)
 {
     const bool is_get = strcmp(operation->method, "get") == 0;
-    fc_markup(&page->main, NULL, "<span class=\"badge %s\">", is_get ? "kind" : "warn");
+    fc_markup(&page->main, nullptr, "<span class=\"badge %s\">", is_get ? "kind" : "warn");
     for (const char *at = operation->method; *at; at++) {
         const char capital = (char)(*at - 'a' + 'A');
         fc_markup_text(&page->main, fc_span(&capital, 1));
     }
-    fc_markup(&page->main, NULL, "</span> <code>%s%s</code>", page->root, operation->path);
+    fc_markup(&page->main, nullptr, "</span> <code>%s%s</code>", page->root, operation->path);
 }
 
 static bool put_index(struct reference *reference)
@@ -94,7 +94,7 @@ static bool put_index(struct reference *reference)
     const struct fc_json_value *tags = fc_json_get(reference->description, "tags");
     fc_buf_text(&page->title, "API reference");
     fc_buf_text(&page->summary, fc_json_get_text(info, "summary"));
-    fc_markup(&page->main, NULL,
+    fc_markup(&page->main, nullptr,
               "<h1>API reference</h1>\n<p class=\"lead\">%s. For programs, the same is in "
               "<a href=\"%s/v1/openapi.json\">openapi.json</a>.</p>\n",
               fc_json_get_text(info, "summary"), page->root);
@@ -102,12 +102,12 @@ static bool put_index(struct reference *reference)
     fc_buf_text(&page->main, "<dl class=\"facts\">\n");
     for (size_t i = 0; i < fc_json_count(tags); i++) {
         const char *name = fc_json_get_text(fc_json_at(tags, i), "name");
-        fc_markup(&page->main, NULL, "<dt><a href=\"%s/api/tags/%s\">%s</a></dt>\n<dd>", page->root,
-                  name, name);
+        fc_markup(&page->main, nullptr, "<dt><a href=\"%s/api/tags/%s\">%s</a></dt>\n<dd>",
+                  page->root, name, name);
         fc_api_schema_put_text(page, fc_json_get_text(fc_json_at(tags, i), "description"));
         fc_buf_text(&page->main, "</dd>\n");
     }
-    fc_markup(&page->main, NULL, "</dl>\n<p><a href=\"%s/api/schemas\">All schemas</a></p>\n",
+    fc_markup(&page->main, nullptr, "</dl>\n<p><a href=\"%s/api/schemas\">All schemas</a></p>\n",
               page->root);
     end_section(page);
     begin_section(page, "Using the API");
@@ -120,10 +120,10 @@ static void put_operation_list(struct reference *reference)
 {
     struct fc_html_page *page = &reference->page;
     fc_buf_text(&page->main, "<div class=\"card\"><dl>\n");
-    for (struct operation at = {0}; next_operation(reference, &at);) {
+    for (struct operation at = {}; next_operation(reference, &at);) {
         if (!is_requested(reference, tag_of(&at)))
             continue;
-        fc_markup(&page->main, NULL, "<dt><a href=\"%s/api/operations/%s\">%s</a></dt>\n<dd><p>",
+        fc_markup(&page->main, nullptr, "<dt><a href=\"%s/api/operations/%s\">%s</a></dt>\n<dd><p>",
                   page->root, fc_json_get_text(at.value, "operationId"),
                   fc_json_get_text(at.value, "summary"));
         put_method_and_path(page, &at);
@@ -139,7 +139,7 @@ static bool put_tag(struct reference *reference)
         const struct fc_json_value *tag = fc_json_at(tags, i);
         if (!is_requested(reference, fc_json_get_text(tag, "name")))
             continue;
-        put_heading(&reference->page, fc_json_get_text(tag, "name"), NULL, NULL, NULL);
+        put_heading(&reference->page, fc_json_get_text(tag, "name"), nullptr, nullptr, nullptr);
         fc_api_schema_put_text(&reference->page, fc_json_get_text(tag, "description"));
         put_operation_list(reference);
         return true;
@@ -162,7 +162,7 @@ static void put_parameter(struct fc_html_page *page, const char *name, const cha
         const char *advice = "Separate values with commas.";
         if (fc_json_as_bool(explode))
             advice = "Repeat the parameter for each value.";
-        fc_markup(&page->main, NULL, "<p class=\"small muted\">%s</p>\n", advice);
+        fc_markup(&page->main, nullptr, "<p class=\"small muted\">%s</p>\n", advice);
     }
     fc_api_schema_put_values(page, "Example", fc_json_get(parameter, "example"));
     fc_buf_text(&page->main, "</dd>\n");
@@ -187,10 +187,10 @@ static void put_parameters(struct fc_html_page *page, const struct fc_json_value
 static void put_body(struct fc_html_page *page, const struct fc_json_value *body)
 {
     const struct fc_json_value *content = fc_json_get(body, "content"), *form;
-    void *cursor = NULL;
+    void *cursor = nullptr;
     fc_api_schema_put_text(page, fc_json_get_text(body, "description"));
     for (const char *type; content && (type = fc_json_next(content, &cursor, &form));) {
-        fc_markup(&page->main, NULL, "<p class=\"small muted\"><code>%s</code>: ", type);
+        fc_markup(&page->main, nullptr, "<p class=\"small muted\"><code>%s</code>: ", type);
         fc_api_schema_put_type(page, fc_json_get(form, "schema"));
         fc_buf_text(&page->main, "</p>\n");
         fc_api_schema_put_details(page, fc_json_get(form, "schema"));
@@ -201,7 +201,7 @@ static void put_body(struct fc_html_page *page, const struct fc_json_value *body
 static void put_headers(struct fc_html_page *page, const struct fc_json_value *headers)
 {
     const struct fc_json_value *header;
-    void *cursor = NULL;
+    void *cursor = nullptr;
     if (!headers)
         return;
     fc_buf_text(&page->main, "<dl>\n");
@@ -213,11 +213,11 @@ static void put_headers(struct fc_html_page *page, const struct fc_json_value *h
 static void put_responses(struct fc_html_page *page, const struct fc_json_value *responses)
 {
     const struct fc_json_value *response;
-    void *cursor = NULL;
+    void *cursor = nullptr;
     begin_section(page, "Responses");
     fc_buf_text(&page->main, "<dl class=\"responses\">\n");
     for (const char *status; (status = fc_json_next(responses, &cursor, &response));) {
-        fc_markup(&page->main, NULL, "<dt><span class=\"badge %s\">%s</span></dt>\n<dd>",
+        fc_markup(&page->main, nullptr, "<dt><span class=\"badge %s\">%s</span></dt>\n<dd>",
                   status[0] < '4' ? "good" : "bad", status);
         put_body(page, response);
         put_headers(page, fc_json_get(response, "headers"));
@@ -234,9 +234,9 @@ static void put_security(struct reference *reference, const struct fc_json_value
         return;
     begin_section(&reference->page, "Authentication");
     for (size_t i = 0; i < fc_json_count(requirements); i++) {
-        void *cursor = NULL;
+        void *cursor = nullptr;
         const char *name = fc_json_next(fc_json_at(requirements, i), &cursor, &scopes);
-        const struct fc_json_value *scheme = name ? fc_json_get(schemes, name) : NULL;
+        const struct fc_json_value *scheme = name ? fc_json_get(schemes, name) : nullptr;
         fc_api_schema_put_text(&reference->page, fc_json_get_text(scheme, "description"));
         fc_api_schema_put_values(&reference->page, "Scheme of the Authorization header",
                                  fc_json_get(scheme, "scheme"));
@@ -247,7 +247,7 @@ static void put_security(struct reference *reference, const struct fc_json_value
 static bool put_operation(struct reference *reference)
 {
     struct fc_html_page *page = &reference->page;
-    struct operation at = {0};
+    struct operation at = {};
     do {
         if (!next_operation(reference, &at))
             return false;
@@ -275,8 +275,8 @@ static bool put_operation(struct reference *reference)
 static const char *next_name(const struct fc_json_value *object, const char *previous)
 {
     const struct fc_json_value *value;
-    const char *least = NULL;
-    void *cursor = NULL;
+    const char *least = nullptr;
+    void *cursor = nullptr;
     for (const char *name; (name = fc_json_next(object, &cursor, &value));)
         if (strcmp(name, previous) > 0 && (!least || strcmp(name, least) < 0))
             least = name;
@@ -287,11 +287,11 @@ static bool put_schema_list(struct reference *reference)
 {
     struct fc_html_page *page = &reference->page;
     const struct fc_json_value *schemas = components(reference, "schemas");
-    put_heading(page, "Schemas", NULL, NULL, NULL);
+    put_heading(page, "Schemas", nullptr, nullptr, nullptr);
     fc_buf_text(&page->main, "<ul class=\"card\">\n");
     for (const char *name = ""; (name = next_name(schemas, name));)
-        fc_markup(&page->main, NULL, "<li><a href=\"%s/api/schemas/%s\">%s</a></li>\n", page->root,
-                  name, name);
+        fc_markup(&page->main, nullptr, "<li><a href=\"%s/api/schemas/%s\">%s</a></li>\n",
+                  page->root, name, name);
     fc_buf_text(&page->main, "</ul>\n");
     return true;
 }
@@ -300,7 +300,7 @@ static bool put_schema(struct reference *reference)
 {
     struct fc_html_page *page = &reference->page;
     const struct fc_json_value *schemas = components(reference, "schemas"), *schema;
-    void *cursor = NULL;
+    void *cursor = nullptr;
     for (const char *name; (name = fc_json_next(schemas, &cursor, &schema));) {
         if (!is_requested(reference, name))
             continue;
@@ -320,7 +320,7 @@ static void reply(struct fc_http_call *call, const char *path,
                   bool (*put_content)(struct reference *reference))
 {
     struct fc_json_value *description;
-    const enum fc_err err = fc_json_parse(fc_openapi(), &description, NULL);
+    const enum fc_err err = fc_json_parse(fc_openapi(), &description, nullptr);
     if (err != FC_OK) {
         fc_http_fail_err(call, err, "the description of the API cannot be read");
         return;

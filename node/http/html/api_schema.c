@@ -42,10 +42,10 @@ static const char *put_marked(struct fc_buf *out, const char *at, const char *en
                               const char *element)
 {
     const size_t len = strlen(mark);
-    const char *close = strncmp(at, mark, len) == 0 ? strstr(at + len, mark) : NULL;
+    const char *close = strncmp(at, mark, len) == 0 ? strstr(at + len, mark) : nullptr;
     if (!close || close >= end)
-        return NULL;
-    fc_markup(out, NULL, "<%s>%.*s</%s>", element, (int)(close - at - len), at + len, element);
+        return nullptr;
+    fc_markup(out, nullptr, "<%s>%.*s</%s>", element, (int)(close - at - len), at + len, element);
     return close + len;
 }
 
@@ -79,12 +79,12 @@ void fc_api_schema_put_text(struct fc_html_page *page, const char *text)
 static void put_value(struct fc_buf *out, const struct fc_json_value *value)
 {
     const char *text = fc_json_as_text(value);
-    struct fc_buf json = {0};
+    struct fc_buf json = {};
     if (text && text[0])
         fc_buf_text(&json, text);
     else if (fc_json_dump(value, &json) != FC_OK)
         out->failed = true;
-    fc_markup(out, NULL, "<code>%.*s</code>", FC_SPAN_ARGS(json));
+    fc_markup(out, nullptr, "<code>%.*s</code>", FC_SPAN_ARGS(json));
     out->failed = out->failed || json.failed;
     fc_buf_finish(&json);
 }
@@ -94,7 +94,7 @@ void fc_api_schema_put_values(struct fc_html_page *page, const char *label,
 {
     if (!values)
         return;
-    fc_markup(&page->main, NULL, "<p class=\"small muted\">%s: ", label);
+    fc_markup(&page->main, nullptr, "<p class=\"small muted\">%s: ", label);
     if (fc_json_count(values) == 0)
         put_value(&page->main, values);
     for (size_t i = 0; i < fc_json_count(values); i++) {
@@ -106,14 +106,14 @@ void fc_api_schema_put_values(struct fc_html_page *page, const char *label,
 
 static bool append_indented(struct fc_buf *out, const struct fc_json_value *value)
 {
-    struct fc_buf line = {0};
+    struct fc_buf line = {};
     struct fc_json *json = fc_json_create();
-    char *text = NULL;
+    char *text = nullptr;
     size_t len = 0;
     FILE *stream = open_memstream(&text, &len);
     bool is_written = stream && fc_json_dump(value, &line) == FC_OK;
     if (is_written) {
-        fc_json_made(json, NULL, fc_buf_span(&line));
+        fc_json_made(json, nullptr, fc_buf_span(&line));
         is_written = fc_json_print(json, stream, true) == FC_OK;
     }
     if (stream && fclose(stream) != 0)
@@ -128,14 +128,14 @@ static bool append_indented(struct fc_buf *out, const struct fc_json_value *valu
 
 void fc_api_schema_put_example(struct fc_html_page *page, const struct fc_json_value *example)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     if (!example)
         return;
     if (fc_json_kind(example) == FC_JSON_TEXT)
         fc_buf_text(&text, fc_json_as_text(example));
     else if (!append_indented(&text, example))
         text.failed = true;
-    fc_markup(&page->main, NULL,
+    fc_markup(&page->main, nullptr,
               "<details%s><summary>Example</summary>"
               "<pre class=\"code\"><code>%.*s</code></pre></details>\n",
               text.len <= OPEN_EXAMPLE_BYTES_MAX ? " open" : "", FC_SPAN_ARGS(text));
@@ -147,7 +147,7 @@ static void put_type_name(struct fc_html_page *page, const struct fc_json_value 
                           const char *name)
 {
     const struct fc_json_value *items = fc_json_get(schema, "items");
-    fc_markup(&page->main, NULL, "%s", name);
+    fc_markup(&page->main, nullptr, "%s", name);
     if (!items || strcmp(name, "array") != 0)
         return;
     const bool is_simple = fc_json_get(items, "$ref") || fc_json_get_text(items, "type");
@@ -159,12 +159,12 @@ static void put_type_name(struct fc_html_page *page, const struct fc_json_value 
 void fc_api_schema_put_type(struct fc_html_page *page, const struct fc_json_value *schema)
 {
     const char *reference = fc_json_get_text(schema, "$ref");
-    const char *slash = reference ? strrchr(reference, '/') : NULL;
+    const char *slash = reference ? strrchr(reference, '/') : nullptr;
     const struct fc_json_value *types = fc_json_get(schema, "type");
     const size_t start = page->main.len;
     if (slash) {
-        fc_markup(&page->main, NULL, "<a href=\"%s/api/schemas/%s\">%s</a>", page->root, slash + 1,
-                  slash + 1);
+        fc_markup(&page->main, nullptr, "<a href=\"%s/api/schemas/%s\">%s</a>", page->root,
+                  slash + 1, slash + 1);
         return;
     }
     if (fc_json_kind(types) == FC_JSON_TEXT)
@@ -187,11 +187,11 @@ void fc_api_schema_put_type(struct fc_html_page *page, const struct fc_json_valu
 void fc_api_schema_put_term(struct fc_html_page *page, const char *name,
                             const struct fc_json_value *schema, const char *place, bool is_required)
 {
-    fc_markup(&page->main, NULL, "<dt><code>%s</code> <span class=\"small muted\">", name);
+    fc_markup(&page->main, nullptr, "<dt><code>%s</code> <span class=\"small muted\">", name);
     fc_api_schema_put_type(page, schema);
     fc_buf_text(&page->main, "</span>");
     if (place)
-        fc_markup(&page->main, NULL, " <span class=\"badge\">%s</span>", place);
+        fc_markup(&page->main, nullptr, " <span class=\"badge\">%s</span>", place);
     if (is_required)
         fc_buf_text(&page->main, " <span class=\"badge warn\">required</span>");
     fc_buf_text(&page->main, "</dt>\n");
@@ -201,7 +201,7 @@ void fc_api_schema_put_term(struct fc_html_page *page, const char *name,
 static bool has_details(const struct fc_json_value *schema)
 {
     const struct fc_json_value *value;
-    void *cursor = NULL;
+    void *cursor = nullptr;
     for (const char *key; (key = fc_json_next(schema, &cursor, &value));) {
         if (strcmp(key, "type") == 0 || strcmp(key, "$ref") == 0)
             continue;
@@ -223,12 +223,12 @@ static bool is_required(const struct fc_json_value *schema, const char *name)
 static void put_fields(struct fc_html_page *page, const struct fc_json_value *schema)
 {
     const struct fc_json_value *fields = fc_json_get(schema, "properties"), *field;
-    void *cursor = NULL;
+    void *cursor = nullptr;
     if (!fields)
         return;
     fc_buf_text(&page->main, "<dl>\n");
     for (const char *name; (name = fc_json_next(fields, &cursor, &field));) {
-        fc_api_schema_put_term(page, name, field, NULL, is_required(schema, name));
+        fc_api_schema_put_term(page, name, field, nullptr, is_required(schema, name));
         fc_buf_text(&page->main, "<dd>");
         fc_api_schema_put_details(page, field);
         fc_buf_text(&page->main, "</dd>\n");
@@ -239,7 +239,7 @@ static void put_fields(struct fc_html_page *page, const struct fc_json_value *sc
 static void put_nested(struct fc_html_page *page, const char *label,
                        const struct fc_json_value *schema)
 {
-    fc_markup(&page->main, NULL, "<div class=\"nested\"><p class=\"small muted\">%s: ", label);
+    fc_markup(&page->main, nullptr, "<div class=\"nested\"><p class=\"small muted\">%s: ", label);
     fc_api_schema_put_type(page, schema);
     fc_buf_text(&page->main, "</p>\n");
     fc_api_schema_put_details(page, schema);
@@ -254,7 +254,7 @@ static void put_combination(struct fc_html_page *page, const char *label,
         is_detailed = is_detailed || has_details(fc_json_at(parts, i));
     if (!is_detailed)
         return;
-    fc_markup(&page->main, NULL, "<p class=\"small muted\">%s:</p>\n", label);
+    fc_markup(&page->main, nullptr, "<p class=\"small muted\">%s:</p>\n", label);
     for (size_t i = 0; i < fc_json_count(parts); i++) {
         const char *title = fc_json_get_text(fc_json_at(parts, i), "title");
         put_nested(page, title ? title : "Type", fc_json_at(parts, i));

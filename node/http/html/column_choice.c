@@ -26,6 +26,6 @@ void fc_page_columns_hidden_fields(struct fc_html_page *page)
 {
     for (unsigned i = 0; i < FC_MACHINE_CELLS; i++)
         if (fc_page_has_added_column(page, i))
-            fc_markup(&page->main, NULL, "<input type=\"hidden\" name=\"column\" value=\"%s\">",
+            fc_markup(&page->main, nullptr, "<input type=\"hidden\" name=\"column\" value=\"%s\">",
                       fc_machine_column_name(i));
 }

@@ -101,7 +101,7 @@ static void load_document(struct entry_page *self)
         return;
     const struct fc_document_extras extras = fc_offer_extras_view(&self->extras);
     if (fc_document_describe_with(fc_buf_span(&self->content), &extras, &self->document) != FC_OK)
-        self->document = (struct fc_document){0};
+        self->document = (struct fc_document){};
 }
 
 /* Returns the provider's name, or an empty span if the entry names none. The name may be in a
@@ -123,23 +123,23 @@ static struct fc_span search_provider_name(struct entry_page *self)
             return hit->provider.len ? fc_title_provider(hit->provider, self->member)
                                      : hit->provider;
     }
-    return fc_span(NULL, 0);
+    return fc_span(nullptr, 0);
 }
 
 /* -- rendering --------------------------------------------------------------------------------- */
 
 static void put_paragraphs(struct fc_buf *out, const char *text, const char *language)
 {
-    fc_markup(out, NULL, "<section class=\"prose\"");
+    fc_markup(out, nullptr, "<section class=\"prose\"");
     fc_markup_language(out, language);
-    fc_markup(out, NULL, ">");
+    fc_markup(out, nullptr, ">");
     while (*text) {
         const char *end = strstr(text, "\n\n");
         size_t len = end ? (size_t)(end - text) : strlen(text);
-        fc_markup(out, NULL, "<p>%.*s</p>", (int)len, text);
+        fc_markup(out, nullptr, "<p>%.*s</p>", (int)len, text);
         text += len + strspn(text + len, "\n");
     }
-    fc_markup(out, NULL, "</section>\n");
+    fc_markup(out, nullptr, "</section>\n");
 }
 
 /* Chooses among the translations in `texts`. The reader's language is preferred, and then the
@@ -150,7 +150,7 @@ static struct fc_desc_text best_text(const struct entry_page *self, struct fc_de
     const struct fc_desc_text *text =
         fc_desc_text_for(texts, self->page.languages, document_language);
     if (!text)
-        return (struct fc_desc_text){0};
+        return (struct fc_desc_text){};
     return (struct fc_desc_text){text->text, text->language ? text->language : document_language};
 }
 
@@ -179,28 +179,28 @@ static void put_restricted_notice(struct entry_page *self)
 {
     struct fc_html_page *page = &self->page;
     const char *text = fc_word(page->words, "restricted.notice");
-    const char *placeholder = text ? strstr(text, "{name}") : NULL;
+    const char *placeholder = text ? strstr(text, "{name}") : nullptr;
     page->restricted = true;
     fc_markup(&page->main, page->words,
               "<p><span class=\"badge restricted\">{state.restricted}</span>");
     if (placeholder) {
-        fc_markup(&page->main, NULL, " %.*s<bdi>%.*s</bdi>%s", (int)(placeholder - text), text,
+        fc_markup(&page->main, nullptr, " %.*s<bdi>%.*s</bdi>%s", (int)(placeholder - text), text,
                   FC_SPAN_ARGS(self->member), placeholder + strlen("{name}"));
     }
-    fc_markup(&page->main, NULL, "</p>\n");
+    fc_markup(&page->main, nullptr, "</p>\n");
 }
 
 /* Appends the identifiers that a Dataspace Protocol connector needs to negotiate a contract for
  * this offer. */
 static void put_negotiation(struct entry_page *self)
 {
-    struct fc_buf text = {0};
-    struct fc_json_value *negotiation = NULL;
+    struct fc_buf text = {};
+    struct fc_json_value *negotiation = nullptr;
     struct fc_interop *interop = fc_http_interop(self->page.call);
     if (fc_dsp_negotiation(interop, &self->readable, self->entry_replica, &self->participant,
                            &self->entry, &text) == FC_OK &&
-        text.len > 0 && fc_json_parse(fc_buf_span(&text), &negotiation, NULL) != FC_OK) {
-        negotiation = NULL;
+        text.len > 0 && fc_json_parse(fc_buf_span(&text), &negotiation, nullptr) != FC_OK) {
+        negotiation = nullptr;
     }
     fc_page_negotiation(&self->page, &self->document.about, negotiation);
     fc_json_free(negotiation);
@@ -209,7 +209,7 @@ static void put_negotiation(struct entry_page *self)
 
 static void put_citation(struct entry_page *self)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     fc_citation_write(&self->document.about, self->page.languages, self->entry.key, &text);
     if (text.len > 0) {
         fc_markup(&self->page.main, self->page.words,
@@ -237,18 +237,18 @@ static void put_body(struct entry_page *self, struct fc_desc_text abstract, stru
     if (fc_fact_rows_in_feed(description, &self->participant, &reader, &rows) != FC_OK)
         page->main.failed = true;
 
-    fc_markup(&page->main, NULL, "<div class=\"split\"><div class=\"stack loose\">\n");
+    fc_markup(&page->main, nullptr, "<div class=\"split\"><div class=\"stack loose\">\n");
     if (abstract.text)
         put_paragraphs(&page->main, abstract.text, abstract.language);
     if (!is_dataset)
         fc_page_key_facts(page, &rows);
 
-    fc_markup(&page->main, NULL, "</div><div class=\"beside stack loose\">\n");
+    fc_markup(&page->main, nullptr, "</div><div class=\"beside stack loose\">\n");
     if (is_dataset)
         fc_page_key_facts(page, &rows);
     put_negotiation(self);
 
-    fc_markup(&page->main, NULL, "</div><div class=\"stack loose\">\n");
+    fc_markup(&page->main, nullptr, "</div><div class=\"stack loose\">\n");
     fc_page_file_list(page, (struct fc_files){.key = self->entry.key,
                                               .content = fc_buf_span(&self->content),
                                               .extras = fc_offer_extras_view(&self->extras),
@@ -258,7 +258,7 @@ static void put_body(struct entry_page *self, struct fc_desc_text abstract, stru
     fc_page_facts(page, description, &rows, provider, self->member);
     fc_fact_rows_finish(&rows);
     put_citation(self);
-    fc_markup(&page->main, NULL, "</div></div>\n");
+    fc_markup(&page->main, nullptr, "</div></div>\n");
 }
 
 /* Fills in the page: its title, heading and warnings and, if the document was loaded, its body and
@@ -275,14 +275,14 @@ static void put_entry(struct entry_page *self, bool hidden)
     const struct fc_description *description = &self->document.about;
     struct fc_desc_text name = best_text(self, description->titles),
                         abstract = best_text(self, description->descriptions);
-    struct fc_span provider = description->kind ? search_provider_name(self) : fc_span(NULL, 0);
+    struct fc_span provider = description->kind ? search_provider_name(self) : fc_span(nullptr, 0);
     const struct fc_title title = {.name = fc_span_str(name.text ? name.text : ""),
                                    .kind = fc_span_str(description->kind ? description->kind : ""),
                                    .provider = provider,
                                    .key = fc_span_str(key)};
     fc_title_put(&page->title, page->words, &title);
 
-    fc_markup(&page->main, NULL, "<article class=\"entry stack\">\n<h1");
+    fc_markup(&page->main, nullptr, "<article class=\"entry stack\">\n<h1");
     fc_markup_language(&page->main, name.language);
     fc_markup(&page->main, page->words,
               "><bdi>%.*s</bdi></h1>\n<p class=\"lead\">{plain.by} "
@@ -320,12 +320,12 @@ static void put_entry(struct entry_page *self, bool hidden)
                   "<p><a href=\"%s/v1/participants/%s/entries/%s\">{document.title}</a></p>\n",
                   page->root, participant_hex, fc_hex_of(&self->key_hash));
     }
-    fc_markup(&page->main, NULL, "</article>\n");
+    fc_markup(&page->main, nullptr, "</article>\n");
 }
 
 void fc_page_entry(struct fc_http_call *call)
 {
-    struct entry_page self = {0};
+    struct entry_page self = {};
     bool has_valid_path =
         read_hash(call, "participant", &self.participant) && read_hash(call, "key", &self.key_hash);
     if (has_valid_path &&

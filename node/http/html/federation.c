@@ -11,7 +11,7 @@ static void put_governors(struct fc_html_page *page, const struct fc_charter *ch
     fc_markup(&page->main, page->words, "<dt>{charter.governors}</dt><dd>");
     for (uint32_t i = 0; i < charter->governor_count; i++) {
         const struct fc_governor *governor = &charter->governors[i];
-        fc_markup(&page->main, NULL, "%s%.*s, %.*s", i > 0 ? "; " : "",
+        fc_markup(&page->main, nullptr, "%s%.*s, %.*s", i > 0 ? "; " : "",
                   FC_SPAN_ARGS(governor->name),
                   FC_SPAN_ARGS(fc_locale_country_name(page->words, governor->country)));
     }
@@ -23,7 +23,7 @@ static void put_governors(struct fc_html_page *page, const struct fc_charter *ch
 static void put_facts(struct fc_html_page *page, struct fc_replica *replica)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(replica);
-    const struct fc_held *record = fc_ledger_charter(ledger, NULL);
+    const struct fc_held *record = fc_ledger_charter(ledger, nullptr);
     struct fc_hash federation = fc_replica_federation(replica);
     char count[24];
     snprintf(count, sizeof count, "%zu", fc_ledger_participant_count(ledger));
@@ -54,13 +54,13 @@ static void put_nodes(struct fc_html_page *page, const struct fc_ledger *ledger)
         if (fc_ledger_participant(ledger, &node.participant, &member) != FC_OK)
             continue;
         const struct fc_certificate *certificate = &member.certificate->certificate;
-        fc_markup(&page->main, NULL, "<li><a href=\"%s/participants/%s\">%.*s</a>, %.*s</li>\n",
+        fc_markup(&page->main, nullptr, "<li><a href=\"%s/participants/%s\">%.*s</a>, %.*s</li>\n",
                   page->root, fc_hex_of(&member.id), FC_SPAN_ARGS(certificate->name),
                   FC_SPAN_ARGS(fc_locale_country_name(page->words, certificate->country)));
     }
-    fc_markup(&page->main, NULL, "</ul>\n");
+    fc_markup(&page->main, nullptr, "</ul>\n");
     if (count > LISTED_MAX)
-        fc_markup(&page->main, NULL, "<p>…</p>\n");
+        fc_markup(&page->main, nullptr, "<p>…</p>\n");
 }
 
 void fc_page_federation(struct fc_http_call *call)

@@ -40,11 +40,11 @@ static void put_file_details(const struct file_list *list, const struct fc_desc_
     if (file->service)
         fc_markup(writer->out, writer->words, "<span>{kind.data_service}</span> ");
     if (file->bytes > 0) {
-        fc_markup(writer->out, NULL, "<span>");
+        fc_markup(writer->out, nullptr, "<span>");
         fc_html_size(writer, file->bytes);
-        fc_markup(writer->out, NULL, "</span> ");
+        fc_markup(writer->out, nullptr, "</span> ");
     }
-    fc_markup(writer->out, NULL, "</p>");
+    fc_markup(writer->out, nullptr, "</p>");
 }
 
 static void put_file(void *ctx, const struct fc_desc_distribution *file)
@@ -65,38 +65,38 @@ static void put_file(void *ctx, const struct fc_desc_distribution *file)
     else
         name = fc_span_str(fc_word(writer->words, "files.file"));
 
-    fc_markup(writer->out, NULL, "<li><div><h3");
-    fc_markup_language(writer->out, title ? title->language : NULL);
-    fc_markup(writer->out, NULL, "><bdi>%.*s</bdi></h3>", FC_SPAN_ARGS(name));
+    fc_markup(writer->out, nullptr, "<li><div><h3");
+    fc_markup_language(writer->out, title ? title->language : nullptr);
+    fc_markup(writer->out, nullptr, "><bdi>%.*s</bdi></h3>", FC_SPAN_ARGS(name));
     if (description && !fc_span_eq(name, fc_span_str(description->text))) {
         struct fc_span excerpt =
             fc_markup_excerpt(fc_span_str(description->text), ABSTRACT_BYTES, &truncated);
-        fc_markup(writer->out, NULL, "<p class=\"small muted\"");
+        fc_markup(writer->out, nullptr, "<p class=\"small muted\"");
         fc_markup_language(writer->out, description->language);
-        fc_markup(writer->out, NULL, ">%.*s%s</p>", FC_SPAN_ARGS(excerpt), truncated ? "…" : "");
+        fc_markup(writer->out, nullptr, ">%.*s%s</p>", FC_SPAN_ARGS(excerpt), truncated ? "…" : "");
     }
     put_file_details(list, file);
-    fc_markup(writer->out, NULL, "</div>");
+    fc_markup(writer->out, nullptr, "</div>");
 
     if (url)
-        fc_markup(writer->out, NULL,
+        fc_markup(writer->out, nullptr,
                   "<a class=\"button%s\" rel=\"nofollow ugc noreferrer noopener\" href=\"%s\">%s"
                   "<span class=\"unseen\">: %.*s</span></a>",
                   is_download ? " main" : "", url,
                   fc_word(writer->words, is_download ? "document.download" : "files.open"),
                   FC_SPAN_ARGS(name));
-    fc_markup(writer->out, NULL, "</li>\n");
+    fc_markup(writer->out, nullptr, "</li>\n");
 }
 
 void fc_page_file_list(struct fc_html_page *page, struct fc_files files)
 {
     char cursor[FC_FILES_CURSOR_BYTES];
-    struct fc_buf items = {0}, *out = &page->main;
+    struct fc_buf items = {}, *out = &page->main;
     struct file_list list = {page, {&items, page->words, page->languages, files.about->language}};
     struct fc_span after;
     /* An invalid cursor restarts the list at the first file. */
     if (fc_http_query(page->call, "files", &after) && !fc_files_cursor_parse(after, &files.at))
-        files.at = (struct fc_files_position){0};
+        files.at = (struct fc_files_position){};
     files.limit = FILES_PER_PAGE;
     bool incomplete = fc_files_list(&files, put_file, &list) != FC_OK || files.missing > 0;
 
@@ -105,7 +105,7 @@ void fc_page_file_list(struct fc_html_page *page, struct fc_files files)
                   "<section class=\"card stack\" aria-labelledby=\"files\"><h2 "
                   "id=\"files\">{files.title}</h2>\n<ul class=\"files\">\n");
         fc_buf_append(out, items.data, items.len);
-        fc_markup(out, NULL, "</ul>\n");
+        fc_markup(out, nullptr, "</ul>\n");
         if (incomplete)
             fc_markup(out, page->words, "<p>{files.incomplete}</p>\n");
         if (files.more)
@@ -113,7 +113,7 @@ void fc_page_file_list(struct fc_html_page *page, struct fc_files files)
                       "<p><a class=\"button\" rel=\"next\" "
                       "href=\"?lang=%s&amp;files=%s#files\">{plain.next}</a></p>\n",
                       fc_words_language(page->words), fc_files_cursor(files.at, cursor));
-        fc_markup(out, NULL, "</section>\n");
+        fc_markup(out, nullptr, "</section>\n");
     }
     out->failed |= items.failed;
     fc_buf_finish(&items);

@@ -13,7 +13,7 @@ static const struct fc_filter_group groups[] = {FC_FILTER_GROUP_TABLE(GROUP)};
 const struct fc_filter_group *fc_filter_group_at(size_t index)
 {
     if (index >= sizeof groups / sizeof groups[0])
-        return NULL;
+        return nullptr;
     return &groups[index];
 }
 

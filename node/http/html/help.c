@@ -11,7 +11,7 @@ enum { KEY_BYTES = 64, QUERY_BYTES = 160 };
 /* The names of the filters that are listed first, in this order. */
 static const char *const buyer_filters[] = {
     "vcpu", "ram",          "disk",     "gpu",       "arch",     "monthly",           "min-term",
-    "near", "hosting-only", "category", "certified", "attested", "jurisdiction-only", NULL};
+    "near", "hosting-only", "category", "certified", "attested", "jurisdiction-only", nullptr};
 
 /* The message "help.example.N" explains the query at position N. */
 static const char *const syntax_examples[] = {
@@ -29,11 +29,11 @@ static const char *const syntax_examples[] = {
     "participant:nimbus",
     "sort:newest",
     "license:open format:csv modified:>=2024 sort:modified",
-    NULL};
+    nullptr};
 
 static const char *const terms[] = {"participant", "signed",   "contested", "frozen",
                                     "revoked",     "withheld", "missing",   "digest",
-                                    "lag",         "proof",    NULL};
+                                    "lag",         "proof",    nullptr};
 
 /* Returns the message "PREFIX.NAME", or NULL. */
 static const char *message(const struct fc_html_page *page, const char *prefix, const char *name)
@@ -45,32 +45,32 @@ static const char *message(const struct fc_html_page *page, const char *prefix, 
 
 static void begin_section(struct fc_html_page *page, const char *title_key, const char *text_key)
 {
-    fc_markup(&page->main, NULL, "<section class=\"stack\"><h2>%s</h2>\n",
+    fc_markup(&page->main, nullptr, "<section class=\"stack\"><h2>%s</h2>\n",
               fc_word(page->words, title_key));
     if (text_key)
-        fc_markup(&page->main, NULL, "<p>%s</p>\n", fc_word(page->words, text_key));
-    fc_markup(&page->main, NULL, "<dl class=\"facts examples\">\n");
+        fc_markup(&page->main, nullptr, "<p>%s</p>\n", fc_word(page->words, text_key));
+    fc_markup(&page->main, nullptr, "<dl class=\"facts examples\">\n");
 }
 
 static void end_section(struct fc_html_page *page)
 {
-    fc_markup(&page->main, NULL, "</dl></section>\n");
+    fc_markup(&page->main, nullptr, "</dl></section>\n");
 }
 
 static void put_query_link(struct fc_html_page *page, const char *query)
 {
-    fc_markup(&page->main, NULL, "<a");
+    fc_markup(&page->main, nullptr, "<a");
     fc_page_search_href(page, query);
-    fc_markup(&page->main, NULL, "><code>%s</code></a>", query);
+    fc_markup(&page->main, nullptr, "><code>%s</code></a>", query);
 }
 
 static void put_questions_of(struct fc_html_page *page, const struct fc_overview_section *section)
 {
     if (section->question_count == 0)
         return;
-    fc_markup(&page->main, NULL, "<dt>%s</dt><dd>", section->title);
+    fc_markup(&page->main, nullptr, "<dt>%s</dt><dd>", section->title);
     fc_page_questions(page, section);
-    fc_markup(&page->main, NULL, "</dd>\n");
+    fc_markup(&page->main, nullptr, "</dd>\n");
 }
 
 /* The rest of the page is useful without an index too, so a failed search only leaves out the
@@ -92,12 +92,12 @@ static void put_filter(struct fc_html_page *page, enum fc_query_field field)
     const char *name = fc_query_field_name(field);
     const char *note = message(page, "facet.note", name);
     (void)snprintf(query, sizeof query, "%s:%s", name, fc_filter_syntaxes[field].example);
-    fc_markup(&page->main, NULL, "<dt>%s</dt><dd>",
+    fc_markup(&page->main, nullptr, "<dt>%s</dt><dd>",
               fc_word(page->words, fc_query_field_message(field)));
     put_query_link(page, query);
     if (note)
-        fc_markup(&page->main, NULL, "<p class=\"small muted\">%s</p>", note);
-    fc_markup(&page->main, NULL, "</dd>\n");
+        fc_markup(&page->main, nullptr, "<p class=\"small muted\">%s</p>", note);
+    fc_markup(&page->main, nullptr, "</dd>\n");
 }
 
 static struct fc_span name_of(unsigned field)
@@ -107,7 +107,7 @@ static struct fc_span name_of(unsigned field)
 
 static void put_buyer_filters(struct fc_html_page *page)
 {
-    begin_section(page, "help.buying", NULL);
+    begin_section(page, "help.buying", nullptr);
     for (const char *const *name = buyer_filters; *name; name++)
         for (unsigned i = FC_QUERY_NAME; i < FC_QUERY_FIELDS; i++)
             if (fc_span_eq(name_of(i), fc_span_str(*name)))
@@ -117,7 +117,7 @@ static void put_buyer_filters(struct fc_html_page *page)
 
 static void put_other_filters(struct fc_html_page *page)
 {
-    begin_section(page, "filter.more", NULL);
+    begin_section(page, "filter.more", nullptr);
     for (unsigned i = FC_QUERY_NAME; i < FC_QUERY_FIELDS; i++)
         if (!fc_span_is_one_of(name_of(i), buyer_filters))
             put_filter(page, (enum fc_query_field)i);
@@ -130,25 +130,26 @@ static void put_syntax(struct fc_html_page *page)
     for (unsigned i = 0; syntax_examples[i]; i++) {
         char position[12];
         (void)snprintf(position, sizeof position, "%u", i);
-        fc_markup(&page->main, NULL, "<dt>");
+        fc_markup(&page->main, nullptr, "<dt>");
         put_query_link(page, syntax_examples[i]);
-        fc_markup(&page->main, NULL, "</dt><dd>%s</dd>\n", message(page, "help.example", position));
+        fc_markup(&page->main, nullptr, "</dt><dd>%s</dd>\n",
+                  message(page, "help.example", position));
     }
     end_section(page);
 }
 
 static void put_glossary(struct fc_html_page *page)
 {
-    begin_section(page, "help.words", NULL);
+    begin_section(page, "help.words", nullptr);
     for (const char *const *term = terms; *term; term++)
-        fc_markup(&page->main, NULL, "<dt>%s</dt><dd>%s</dd>\n", message(page, "help.word", *term),
-                  message(page, "help.meaning", *term));
+        fc_markup(&page->main, nullptr, "<dt>%s</dt><dd>%s</dd>\n",
+                  message(page, "help.word", *term), message(page, "help.meaning", *term));
     end_section(page);
 }
 
 static void put_keys(struct fc_html_page *page)
 {
-    begin_section(page, "help.keys", NULL);
+    begin_section(page, "help.keys", nullptr);
     fc_markup(&page->main, page->words,
               "<dt><kbd>/</kbd></dt><dd>{help.key.slash}</dd>\n"
               "<dt><kbd>↓ ↑</kbd></dt><dd>{help.key.arrows}</dd>\n"
@@ -164,15 +165,16 @@ void fc_page_help(struct fc_http_call *call)
     if (!fc_http_readable(call, &readable))
         return;
     fc_page_begin(call, &page);
-    fc_markup(&page.main, NULL, "<div class=\"stack loose narrow-page\"><header class=\"stack\">");
+    fc_markup(&page.main, nullptr,
+              "<div class=\"stack loose narrow-page\"><header class=\"stack\">");
     fc_page_put_heading(&page, "/help", "help.title", "help.lead");
-    fc_markup(&page.main, NULL, "</header>\n");
+    fc_markup(&page.main, nullptr, "</header>\n");
     put_questions(&page, &readable);
     put_buyer_filters(&page);
     put_syntax(&page);
     put_other_filters(&page);
     put_glossary(&page);
     put_keys(&page);
-    fc_markup(&page.main, NULL, "</div>\n");
+    fc_markup(&page.main, nullptr, "</div>\n");
     fc_page_reply(&page, 200);
 }

@@ -9,9 +9,10 @@
 
 void fc_page_search_href(struct fc_html_page *page, const char *text)
 {
-    struct fc_buf encoded = {0};
+    struct fc_buf encoded = {};
     fc_percent_encode(fc_span_str(text), &encoded);
-    fc_markup(&page->main, NULL, " href=\"%s/search?q=%.*s\"", page->root, FC_SPAN_ARGS(encoded));
+    fc_markup(&page->main, nullptr, " href=\"%s/search?q=%.*s\"", page->root,
+              FC_SPAN_ARGS(encoded));
     page->main.failed |= encoded.failed;
     fc_buf_finish(&encoded);
 }
@@ -21,7 +22,7 @@ static const char *theme_name(const struct fc_words *words, struct fc_span code)
 {
     char key[sizeof "theme.ENVI"];
     if (code.len != strlen("ENVI"))
-        return NULL;
+        return nullptr;
     (void)snprintf(key, sizeof key, "theme.%.*s", FC_SPAN_ARGS(code));
     for (char *at = key + strlen("theme."); *at; at++)
         *at = (char)toupper((unsigned char)*at);
@@ -30,45 +31,45 @@ static const char *theme_name(const struct fc_words *words, struct fc_span code)
 
 static void put_themes(struct fc_html_page *page, const struct fc_query_facet *themes)
 {
-    fc_markup(&page->main, NULL, "<ul class=\"themes\">");
+    fc_markup(&page->main, nullptr, "<ul class=\"themes\">");
     for (uint32_t i = 0; i < themes->value_count; i++) {
         const struct fc_span code = themes->values[i].value;
         const char *name = theme_name(page->words, code);
         if (!name)
             continue;
-        fc_markup(&page->main, NULL,
+        fc_markup(&page->main, nullptr,
                   "<li><a class=\"chip\" href=\"%s/search?theme=%.*s\">%s</a></li>", page->root,
                   FC_SPAN_ARGS(code), name);
     }
-    fc_markup(&page->main, NULL, "</ul>");
+    fc_markup(&page->main, nullptr, "</ul>");
 }
 
 void fc_page_questions(struct fc_html_page *page, const struct fc_overview_section *section)
 {
-    fc_markup(&page->main, NULL, "<ul class=\"questions\">");
+    fc_markup(&page->main, nullptr, "<ul class=\"questions\">");
     for (size_t i = 0; i < section->question_count; i++) {
-        fc_markup(&page->main, NULL, "<li><a");
+        fc_markup(&page->main, nullptr, "<li><a");
         fc_page_search_href(page, section->questions[i]);
-        fc_markup(&page->main, NULL, ">%s</a></li>", section->questions[i]);
+        fc_markup(&page->main, nullptr, ">%s</a></li>", section->questions[i]);
     }
-    fc_markup(&page->main, NULL, "</ul>");
+    fc_markup(&page->main, nullptr, "</ul>");
 }
 
 static void put_card(struct fc_html_page *page, const struct fc_overview_section *section)
 {
     char total[24];
     (void)snprintf(total, sizeof total, "%" PRIu64, section->total);
-    fc_markup(&page->main, NULL, "<div class=\"card\"><h2><a");
+    fc_markup(&page->main, nullptr, "<div class=\"card\"><h2><a");
     fc_page_search_href(page, section->query);
-    fc_markup(&page->main, NULL, ">%s</a> <span class=\"number muted\">%s</span></h2>",
+    fc_markup(&page->main, nullptr, ">%s</a> <span class=\"number muted\">%s</span></h2>",
               section->title, total);
     fc_page_questions(page, section);
-    fc_markup(&page->main, NULL, "</div>\n");
+    fc_markup(&page->main, nullptr, "</div>\n");
 }
 
 static bool is_data_largest(const struct fc_overview *overview)
 {
-    const struct fc_overview_section *largest = NULL;
+    const struct fc_overview_section *largest = nullptr;
     for (size_t i = 0; i < overview->section_count; i++)
         if (!largest || overview->sections[i].total >= largest->total)
             largest = &overview->sections[i];
@@ -83,10 +84,10 @@ void fc_page_home_sections(struct fc_html_page *page, const struct fc_readable *
         page->main.failed = true;
         return;
     }
-    fc_markup(&page->main, NULL, "<div class=\"home-sections\">\n");
+    fc_markup(&page->main, nullptr, "<div class=\"home-sections\">\n");
     for (size_t i = 0; i < overview.section_count; i++)
         put_card(page, &overview.sections[i]);
-    fc_markup(&page->main, NULL, "</div>\n");
+    fc_markup(&page->main, nullptr, "</div>\n");
     if (is_data_largest(&overview))
         put_themes(page, themes);
 }

@@ -108,9 +108,9 @@ static void put_money(struct sheet *sheet, const struct fc_json_value *money)
 /* The converted cost is in one currency for all rows, so it repeats a cost that is listed in it. */
 static void put_costs(struct sheet *sheet, const struct fc_query_hit *hit)
 {
-    struct fc_json_value *listed = NULL;
+    struct fc_json_value *listed = nullptr;
     if (hit->monthly.len > 0)
-        sheet->failed |= fc_json_parse(hit->monthly, &listed, NULL) != FC_OK;
+        sheet->failed |= fc_json_parse(hit->monthly, &listed, nullptr) != FC_OK;
     const char *currency = fc_json_get_text(listed, "currency");
     put_money(sheet, listed);
     if (!currency || strcmp(currency, sheet->page->currency) == 0)
@@ -198,12 +198,12 @@ static enum fc_err put_result(struct sheet *sheet, const struct fc_readable *rea
 static enum fc_err put_matches(struct sheet *sheet, const struct fc_readable *readable,
                                struct fc_query *query)
 {
-    struct fc_query_result *previous = NULL; /* holds the cursor */
+    struct fc_query_result *previous = nullptr; /* holds the cursor */
     enum fc_err err = FC_OK;
     query->limit = FC_QUERY_LIMIT_MAX;
     for (unsigned count = 0; count < FC_MACHINE_CSV_ROWS_MAX && err == FC_OK;
          count += FC_QUERY_LIMIT_MAX) {
-        struct fc_query_result *result = NULL;
+        struct fc_query_result *result = nullptr;
         err = fc_readable_search(readable, query, &result);
         if (err == FC_OK)
             err = put_result(sheet, readable, query, result);
@@ -219,7 +219,7 @@ static enum fc_err put_matches(struct sheet *sheet, const struct fc_readable *re
 
 static bool has_decimal_comma(const struct fc_words *words)
 {
-    struct fc_buf number = {0};
+    struct fc_buf number = {};
     fc_locale_append_number(words, 1.5, &number);
     const bool has_comma = fc_span_eq(fc_buf_span(&number), fc_span_str("1,5"));
     fc_buf_finish(&number);
@@ -262,7 +262,7 @@ void fc_page_machine_csv(struct fc_http_call *call)
     struct fc_html_page page;
     struct fc_readable readable;
     struct fc_query query;
-    struct fc_buf file = {0};
+    struct fc_buf file = {};
     if (!fc_http_readable(call, &readable))
         return;
     fc_page_begin(call, &page);

@@ -20,21 +20,21 @@ static void put_text(const struct fc_html_page *page, const struct fc_row_item *
                      struct fc_buf *out)
 {
     if (item->is_heading)
-        fc_markup(out, NULL, "<em>%s</em>", item->text);
+        fc_markup(out, nullptr, "<em>%s</em>", item->text);
     else if (item->href && item->href[0] == '/')
-        fc_markup(out, NULL, "<a rel=\"nofollow\" href=\"%s%s\">%s</a>", page->root, item->href,
+        fc_markup(out, nullptr, "<a rel=\"nofollow\" href=\"%s%s\">%s</a>", page->root, item->href,
                   item->text);
     else if (item->href)
-        fc_markup(out, NULL, "<a rel=\"nofollow ugc noreferrer noopener\" href=\"%s\">%s</a>",
+        fc_markup(out, nullptr, "<a rel=\"nofollow ugc noreferrer noopener\" href=\"%s\">%s</a>",
                   item->href, item->text);
     else if (item->text)
-        fc_markup(out, NULL, "%s", item->text);
+        fc_markup(out, nullptr, "%s", item->text);
 }
 
 static void put_warning(const struct fc_row_item *item, struct fc_buf *out)
 {
     if (item->warning)
-        fc_markup(out, NULL, " <span class=\"badge warn\">%s</span>", item->warning);
+        fc_markup(out, nullptr, " <span class=\"badge warn\">%s</span>", item->warning);
 }
 
 /* Appends who attested a certificate and until when, and the link to the evidence. */
@@ -43,25 +43,25 @@ static void put_source(const struct fc_html_page *page, const struct fc_row_item
 {
     if (!item->note && !item->evidence.href)
         return;
-    fc_markup(out, NULL, "<div class=\"source small muted\">%s", item->note ? item->note : "");
+    fc_markup(out, nullptr, "<div class=\"source small muted\">%s", item->note ? item->note : "");
     if (item->evidence.href)
-        fc_markup(out, NULL, " <a rel=\"nofollow\" href=\"%s%s\">%s</a>", page->root,
+        fc_markup(out, nullptr, " <a rel=\"nofollow\" href=\"%s%s\">%s</a>", page->root,
                   item->evidence.href, item->evidence.text);
-    fc_markup(out, NULL, "</div>");
+    fc_markup(out, nullptr, "</div>");
 }
 
 static void put_certificate(const struct fc_html_page *page, const struct fc_row_item *item,
                             struct fc_buf *out)
 {
     fc_markup(
-        out, NULL,
+        out, nullptr,
         "<div class=\"certificate\" data-standing=\"%s\"><span class=\"standing\">%s</span> <bdi>",
         fc_row_standing_name(item->standing), item->standing_text);
     put_text(page, item, out);
-    fc_markup(out, NULL, "</bdi>");
+    fc_markup(out, nullptr, "</bdi>");
     put_warning(item, out);
     put_source(page, item, out);
-    fc_markup(out, NULL, "</div>");
+    fc_markup(out, nullptr, "</div>");
 }
 
 static void put_items(const struct fc_html_page *page, const struct fc_fact_row *row,
@@ -80,7 +80,7 @@ static void put_items(const struct fc_html_page *page, const struct fc_fact_row 
         put_text(page, item, out);
         put_warning(item, out);
         if (item->note)
-            fc_markup(out, NULL, " <span class=\"small muted\">%s</span>", item->note);
+            fc_markup(out, nullptr, " <span class=\"small muted\">%s</span>", item->note);
     }
 }
 
@@ -100,23 +100,23 @@ void fc_page_file_rows(const struct fc_html_page *page, const struct fc_fact_row
 void fc_page_certificate(struct fc_html_page *page, const struct fc_row_item *item)
 {
     struct fc_buf *out = &page->main;
-    fc_markup(out, NULL, "<li data-standing=\"%s\">", fc_row_standing_name(item->standing));
+    fc_markup(out, nullptr, "<li data-standing=\"%s\">", fc_row_standing_name(item->standing));
     if (item->evidence.href)
-        fc_markup(out, NULL, "<details><summary>");
+        fc_markup(out, nullptr, "<details><summary>");
     if (item->brief)
         fc_markup(
-            out, NULL,
+            out, nullptr,
             "<span class=\"standing\" title=\"%s\"><span class=\"unseen\">%s: </span>%s</span>",
             item->text, item->standing_text, item->brief);
     else
-        fc_markup(out, NULL, "<span class=\"standing\">%s</span>", item->text);
+        fc_markup(out, nullptr, "<span class=\"standing\">%s</span>", item->text);
     put_warning(item, out);
     if (item->evidence.href) {
-        fc_markup(out, NULL, "</summary>");
+        fc_markup(out, nullptr, "</summary>");
         put_source(page, item, out);
-        fc_markup(out, NULL, "</details>");
+        fc_markup(out, nullptr, "</details>");
     }
-    fc_markup(out, NULL, "</li>");
+    fc_markup(out, nullptr, "</li>");
 }
 
 void fc_page_card_certificates(struct fc_html_page *page, const struct fc_fact_rows *rows)
@@ -125,12 +125,12 @@ void fc_page_card_certificates(struct fc_html_page *page, const struct fc_fact_r
     for (uint32_t i = 0; i < rows->count; i++) {
         for (uint32_t k = 0; k < rows->list[i].card_item_count; k++) {
             if (page->main.len == start)
-                fc_markup(&page->main, NULL, "<ul class=\"certificates\">");
+                fc_markup(&page->main, nullptr, "<ul class=\"certificates\">");
             fc_page_certificate(page, &rows->list[i].card_items[k]);
         }
     }
     if (page->main.len > start)
-        fc_markup(&page->main, NULL, "</ul>");
+        fc_markup(&page->main, nullptr, "</ul>");
 }
 
 /* -- lists ------------------------------------------------------------------------------------- */
@@ -145,9 +145,9 @@ static void end_list(struct definition_list *list)
 {
     struct fc_buf *out = &list->page->main;
     if (list->rows.len > 0) {
-        fc_markup(out, NULL, "<dl class=\"facts card\">\n");
+        fc_markup(out, nullptr, "<dl class=\"facts card\">\n");
         fc_buf_append(out, list->rows.data, list->rows.len);
-        fc_markup(out, NULL, "</dl>\n");
+        fc_markup(out, nullptr, "</dl>\n");
     }
     out->failed |= list->rows.failed;
     fc_buf_finish(&list->rows);
@@ -158,9 +158,9 @@ static void end_list(struct definition_list *list)
 static void end_row(struct definition_list *list, const char *label)
 {
     if (list->value.len > 0) {
-        fc_markup(&list->rows, NULL, "<dt>%s</dt><dd>", label);
+        fc_markup(&list->rows, nullptr, "<dt>%s</dt><dd>", label);
         fc_buf_append(&list->rows, list->value.data, list->value.len);
-        fc_markup(&list->rows, NULL, "</dd>\n");
+        fc_markup(&list->rows, nullptr, "</dd>\n");
     }
     list->rows.failed |= list->value.failed;
     fc_buf_clear(&list->value);
@@ -173,7 +173,7 @@ static void put_basis(const struct fc_html_page *page, const struct fc_fact_row 
 {
     if (!row->basis)
         return;
-    fc_markup(out, NULL, "<div class=\"small muted basis\">%s", row->basis);
+    fc_markup(out, nullptr, "<div class=\"small muted basis\">%s", row->basis);
     for (uint32_t i = 0; i < row->source_count; i++) {
         if (i == 0)
             fc_markup(out, page->words, " {field.origin}: ");
@@ -181,7 +181,7 @@ static void put_basis(const struct fc_html_page *page, const struct fc_fact_row 
             fc_buf_text(out, " · ");
         put_text(page, &row->sources[i], out);
     }
-    fc_markup(out, NULL, "</div>");
+    fc_markup(out, nullptr, "</div>");
 }
 
 /* As in the row "origin", only a service is marked as a copy. */
@@ -189,13 +189,13 @@ static void put_copier(const struct fc_html_page *page, const struct fc_descript
                        struct fc_buf *out)
 {
     const struct fc_provenance *provenance = description->provenance;
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     if (!provenance || provenance->origin != FC_OFFER_COPY ||
         strcmp(description->kind, "service") != 0)
         return;
     fc_stated_by_append(page->words, provenance->origin,
                         fc_span_str(provenance->signer ? provenance->signer : ""), &text);
-    fc_markup(out, NULL, "<div class=\"small muted\">%.*s</div>", FC_SPAN_ARGS(text));
+    fc_markup(out, nullptr, "<div class=\"small muted\">%.*s</div>", FC_SPAN_ARGS(text));
     out->failed |= text.failed;
     fc_buf_finish(&text);
 }
@@ -225,7 +225,7 @@ static void put_provider_rows(struct definition_list *list,
     const struct fc_html_page *page = list->page;
     const struct fc_desc_agent *provider = &description->provider;
     const struct fc_desc_text *original_name =
-        fc_desc_text_for(provider->names, NULL, description->language);
+        fc_desc_text_for(provider->names, nullptr, description->language);
     const char *id = provider->iri;
     if (!id && original_name)
         id = original_name->text;
@@ -238,9 +238,9 @@ static void put_provider_rows(struct definition_list *list,
             member);
 
     if (id && name.len > 0) {
-        struct fc_buf encoded = {0};
+        struct fc_buf encoded = {};
         fc_percent_encode(fc_span_str(id), &encoded);
-        fc_markup(&list->value, NULL, "<a href=\"%s/provider?id=%.*s\">%.*s</a>", page->root,
+        fc_markup(&list->value, nullptr, "<a href=\"%s/provider?id=%.*s\">%.*s</a>", page->root,
                   FC_SPAN_ARGS(encoded), FC_SPAN_ARGS(name));
         fc_buf_finish(&encoded);
         end_row(list, fc_word(page->words, "field.provider"));
@@ -273,7 +273,7 @@ void fc_page_facts(struct fc_html_page *page, const struct fc_description *descr
 static void put_code_row(struct definition_list *list, const char *label_key, const char *text)
 {
     if (text)
-        fc_markup(&list->value, NULL, "<code>%s</code>", text);
+        fc_markup(&list->value, nullptr, "<code>%s</code>", text);
     end_row(list, fc_word(list->page->words, label_key));
 }
 
@@ -303,12 +303,12 @@ static void put_explanation(struct fc_html_page *page, const char *text, struct 
 {
     const char *placeholder = strstr(text, "{name}");
     while (placeholder) {
-        fc_markup(&page->main, NULL, "%.*s<bdi>%.*s</bdi>", (int)(placeholder - text), text,
+        fc_markup(&page->main, nullptr, "%.*s<bdi>%.*s</bdi>", (int)(placeholder - text), text,
                   FC_SPAN_ARGS(member));
         text = placeholder + strlen("{name}");
         placeholder = strstr(text, "{name}");
     }
-    fc_markup(&page->main, NULL, "%s", text);
+    fc_markup(&page->main, nullptr, "%s", text);
 }
 
 void fc_page_warnings(struct fc_html_page *page, uint32_t warnings, const struct fc_span *member)
@@ -319,13 +319,13 @@ void fc_page_warnings(struct fc_html_page *page, uint32_t warnings, const struct
         if (!(warnings & (1U << i)))
             continue;
         (void)snprintf(key, sizeof key, "state.%s", warning->name);
-        fc_markup(&page->main, NULL, "<p><span class=\"badge %s\">%s</span>",
+        fc_markup(&page->main, nullptr, "<p><span class=\"badge %s\">%s</span>",
                   warning->grave ? "bad" : "warn", fc_word(page->words, key));
         if (member && warning->explanation) {
-            fc_markup(&page->main, NULL, " ");
+            fc_markup(&page->main, nullptr, " ");
             put_explanation(page, fc_word(page->words, warning->explanation), *member);
         }
-        fc_markup(&page->main, NULL, "</p>\n");
+        fc_markup(&page->main, nullptr, "</p>\n");
     }
 }
 

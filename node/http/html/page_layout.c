@@ -26,7 +26,7 @@ const char *fc_page_catalogue_url(const struct fc_http_call *call, char base[FC_
 
 void fc_page_begin(struct fc_http_call *call, struct fc_html_page *page)
 {
-    struct fc_span requested = fc_span(NULL, 0);
+    struct fc_span requested = fc_span(nullptr, 0);
     *page = (struct fc_html_page){.call = call, .root = fc_http_root(call)};
     page->catalogue = fc_page_catalogue_url(call, page->base);
     (void)fc_http_query(call, "lang", &requested);
@@ -43,7 +43,7 @@ void fc_page_put_heading(struct fc_html_page *page, const char *path, const char
     fc_buf_text(&page->title, title);
     fc_buf_text(&page->summary, lead);
     page->is_translated = true;
-    fc_markup(&page->main, NULL, "<h1>%s</h1>\n<p class=\"lead\">%s</p>\n", title, lead);
+    fc_markup(&page->main, nullptr, "<h1>%s</h1>\n<p class=\"lead\">%s</p>\n", title, lead);
 }
 
 void fc_page_finish(struct fc_html_page *page)
@@ -62,11 +62,11 @@ static void put_languages(struct fc_buf *out, const struct fc_html_page *page)
     const char *separator = memchr(page->path.data, '?', page->path.len) ? "&" : "?";
     for (size_t i = 0; fc_words_at(i); i++) {
         const char *language = fc_words_language(fc_words_at(i));
-        fc_markup(out, NULL,
+        fc_markup(out, nullptr,
                   "<link rel=\"alternate\" hreflang=\"%s\" href=\"%s%.*s%slang=%s\" data-here>\n",
                   language, page->catalogue, FC_SPAN_ARGS(page->path), separator, language);
     }
-    fc_markup(out, NULL,
+    fc_markup(out, nullptr,
               "<link rel=\"alternate\" hreflang=\"x-default\" href=\"%s%.*s\" data-here>\n",
               page->catalogue, FC_SPAN_ARGS(page->path));
 }
@@ -80,9 +80,9 @@ static void put_canonical(struct fc_buf *out, const struct fc_html_page *page)
     bool has_language = page->is_translated && fc_http_query(page->call, "lang", &requested) &&
                         fc_span_eq(requested, fc_span_str(fc_words_language(page->words)));
     const char *language = has_language ? fc_words_language(page->words) : "";
-    fc_markup(out, NULL, "<link rel=\"canonical\" href=\"%s%.*s%s%s\" data-here>\n",
+    fc_markup(out, nullptr, "<link rel=\"canonical\" href=\"%s%.*s%s%s\" data-here>\n",
               page->catalogue, FC_SPAN_ARGS(page->path), has_language ? separator : "", language);
-    fc_markup(out, NULL, "<meta property=\"og:url\" content=\"%s%.*s%s%s\" data-here>\n",
+    fc_markup(out, nullptr, "<meta property=\"og:url\" content=\"%s%.*s%s%s\" data-here>\n",
               page->catalogue, FC_SPAN_ARGS(page->path), has_language ? separator : "", language);
 }
 
@@ -95,12 +95,13 @@ static void put_feeds(struct fc_buf *out, const struct fc_html_page *page)
     if (!page->has_feed)
         return;
     for (size_t i = 0; i < sizeof feeds / sizeof feeds[0]; i++) {
-        fc_markup(out, NULL, "<link rel=\"alternate\" type=\"%s\" title=\"%.*s\" href=\"%s%s%s%.*s",
+        fc_markup(out, nullptr,
+                  "<link rel=\"alternate\" type=\"%s\" title=\"%.*s\" href=\"%s%s%s%.*s",
                   feeds[i].type, FC_SPAN_ARGS(page->title), page->root, feeds[i].path,
                   page->feed_query.len ? "?" : "", FC_SPAN_ARGS(page->feed_query));
         if (page->feed_currency)
-            fc_markup(out, NULL, "&amp;currency=%s", page->feed_currency);
-        fc_markup(out, NULL, "\" data-here>\n");
+            fc_markup(out, nullptr, "&amp;currency=%s", page->feed_currency);
+        fc_markup(out, nullptr, "\" data-here>\n");
     }
 }
 
@@ -114,13 +115,13 @@ static void put_head(struct fc_buf *out, const struct fc_html_page *page)
     struct fc_span site = fc_site_name(page->call);
     const char *ellipsis = truncated ? "…" : "";
     if (page->restricted) {
-        fc_markup(out, NULL,
+        fc_markup(out, nullptr,
                   "<title>%.*s</title>\n<meta name=\"robots\" content=\"noindex\" data-here>\n",
                   FC_SPAN_ARGS(site));
         return;
     }
 
-    fc_markup(out, NULL,
+    fc_markup(out, nullptr,
               "<title>%.*s · %.*s</title>\n"
               "<meta property=\"og:title\" content=\"%.*s\" data-here>\n"
               "<meta property=\"og:type\" content=\"website\" data-here>\n"
@@ -129,13 +130,13 @@ static void put_head(struct fc_buf *out, const struct fc_html_page *page)
               FC_SPAN_ARGS(page->title), FC_SPAN_ARGS(site), FC_SPAN_ARGS(page->title),
               FC_SPAN_ARGS(site));
     if (summary.len > 0) {
-        fc_markup(out, NULL,
+        fc_markup(out, nullptr,
                   "<meta name=\"description\" content=\"%.*s%s\" data-here>\n"
                   "<meta property=\"og:description\" content=\"%.*s%s\" data-here>\n",
                   FC_SPAN_ARGS(summary), ellipsis, FC_SPAN_ARGS(summary), ellipsis);
     }
     if (page->noindex)
-        fc_markup(out, NULL, "<meta name=\"robots\" content=\"noindex\" data-here>\n");
+        fc_markup(out, nullptr, "<meta name=\"robots\" content=\"noindex\" data-here>\n");
     if (page->path.len > 0)
         put_canonical(out, page);
     if (page->path.len > 0 && page->is_translated)
@@ -150,8 +151,8 @@ static void put_brand(struct fc_buf *out, const struct fc_html_page *page)
 {
     struct fc_span name = fc_site_name(page->call);
     if (fc_site_logo(page->call)->media_type)
-        fc_markup(out, NULL, "<img src=\"%s/logo\" height=\"32\" alt=\"\">", page->root);
-    fc_markup(out, NULL, "<bdi>%.*s</bdi>", (int)name.len, (const char *)name.data);
+        fc_markup(out, nullptr, "<img src=\"%s/logo\" height=\"32\" alt=\"\">", page->root);
+    fc_markup(out, nullptr, "<bdi>%.*s</bdi>", (int)name.len, (const char *)name.data);
 }
 
 static void put_site_links(struct fc_buf *out, const struct fc_html_page *page)
@@ -165,7 +166,7 @@ static void put_site_links(struct fc_buf *out, const struct fc_html_page *page)
                  {"site.accessibility", site->accessibility_url}};
     for (size_t i = 0; i < sizeof links / sizeof links[0]; i++)
         if (links[i].url && links[i].url[0])
-            fc_markup(out, NULL, "<a href=\"%s\" data-message=\"%s\">%s</a> ", links[i].url,
+            fc_markup(out, nullptr, "<a href=\"%s\" data-message=\"%s\">%s</a> ", links[i].url,
                       links[i].message, fc_word(page->words, links[i].message));
 }
 
@@ -174,8 +175,8 @@ static void put_account_link(struct fc_buf *out, const struct fc_html_page *page
     const struct fc_caller *caller = fc_http_caller(page->call);
     fc_markup(out, page->words, "<li><a href=\"%s/account\">{nav.account}", page->root);
     if (caller->session)
-        fc_markup(out, NULL, " <bdi class=\"user\">%s</bdi>", caller->name);
-    fc_markup(out, NULL, "</a></li>\n");
+        fc_markup(out, nullptr, " <bdi class=\"user\">%s</bdi>", caller->name);
+    fc_markup(out, nullptr, "</a></li>\n");
 }
 
 /* Expands a "{key}" placeholder of node/web/index.html: a part of the page, else a message. */
@@ -185,11 +186,11 @@ static void expand_placeholder(struct fc_buf *out, const struct fc_html_page *pa
     char name[64], base[FC_HTTP_BASE_BYTES];
     snprintf(name, sizeof name, "%.*s", FC_SPAN_ARGS(key));
     if (strcmp(name, "root") == 0) {
-        fc_markup(out, NULL, "%s", page->root);
+        fc_markup(out, nullptr, "%s", page->root);
     } else if (strcmp(name, "base") == 0) { /* previews need absolute URLs */
-        fc_markup(out, NULL, "%s", fc_http_base(page->call, base));
+        fc_markup(out, nullptr, "%s", fc_http_base(page->call, base));
     } else if (strcmp(name, "language") == 0) {
-        fc_markup(out, NULL, "%s", fc_words_language(page->words));
+        fc_markup(out, nullptr, "%s", fc_words_language(page->words));
     } else if (strcmp(name, "head") == 0) {
         put_head(out, page);
     } else if (strcmp(name, "brand") == 0) {
@@ -200,14 +201,14 @@ static void expand_placeholder(struct fc_buf *out, const struct fc_html_page *pa
         if (fc_http_offers_sign_in(page->call))
             put_account_link(out, page);
     } else if (strcmp(name, "skip_link") == 0) {
-        fc_markup(out, NULL, "<a class=\"skip\" href=\"#%s\">%s</a>",
+        fc_markup(out, nullptr, "<a class=\"skip\" href=\"#%s\">%s</a>",
                   page->has_results ? "results" : "main",
                   fc_word(page->words, page->has_results ? "skip_results" : "skip"));
     } else if (strcmp(name, "main") == 0) {
         fc_buf_append(out, page->main.data, page->main.len);
     } else {
         const char *text = fc_word(page->words, name);
-        fc_markup(out, NULL, "%s", text ? text : name);
+        fc_markup(out, nullptr, "%s", text ? text : name);
     }
 }
 
@@ -233,7 +234,7 @@ static void put_document(struct fc_buf *out, const struct fc_html_page *page)
 void fc_page_reply(struct fc_html_page *page, unsigned status)
 {
     struct fc_http_call *call = page->call;
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     char etag[33];
     put_document(&body, page);
     bool failed = page->title.failed || page->summary.failed || page->path.failed ||

@@ -19,7 +19,7 @@ enum { PAGE_PARTICIPANTS = 500, PAGE_ENTRIES = 100 };
 static bool read_cursor(struct fc_http_call *call, struct fc_hash *after)
 {
     struct fc_span text;
-    const char *position = fc_paging_parameter(call, fc_paging_is_hash, NULL);
+    const char *position = fc_paging_parameter(call, fc_paging_is_hash, nullptr);
     return fc_http_query(call, position, &text) && fc_span_unhex(text, after->b, 32);
 }
 
@@ -57,28 +57,28 @@ void fc_page_participants(struct fc_http_call *call)
 
     /* The ledger lists the participants in order of id. `after` starts as the request's cursor and
      * then follows the last participant shown, so that it ends as the next page's cursor. */
-    fc_markup(&page.main, NULL, "<ul class=\"lines\">\n");
+    fc_markup(&page.main, nullptr, "<ul class=\"lines\">\n");
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
         fc_ledger_participant_at(ledger, i, &member);
         if (has_cursor && fc_hash_cmp(&member.id, &after) <= 0)
             continue;
         if (remaining == 0) {
-            fc_markup(&page.main, NULL, "</ul>\n");
+            fc_markup(&page.main, nullptr, "</ul>\n");
             put_next_link(&page, &after);
             fc_page_reply(&page, 200);
             return;
         }
         remaining--;
         after = member.id;
-        fc_markup(&page.main, NULL, "<li><a href=\"%s/participants/%s\"><bdi>%.*s</bdi></a>, %.*s",
-                  page.root, fc_hex_of(&member.id),
-                  FC_SPAN_ARGS(member.certificate->certificate.name),
+        fc_markup(&page.main, nullptr,
+                  "<li><a href=\"%s/participants/%s\"><bdi>%.*s</bdi></a>, %.*s", page.root,
+                  fc_hex_of(&member.id), FC_SPAN_ARGS(member.certificate->certificate.name),
                   FC_SPAN_ARGS(
                       fc_locale_country_name(page.words, member.certificate->certificate.country)));
         put_key_warning(&page, replica, &member);
-        fc_markup(&page.main, NULL, "</li>\n");
+        fc_markup(&page.main, nullptr, "</li>\n");
     }
-    fc_markup(&page.main, NULL, "</ul>\n");
+    fc_markup(&page.main, nullptr, "</ul>\n");
     fc_page_reply(&page, 200);
 }
 
@@ -96,8 +96,8 @@ struct entry_list {
 static enum fc_err put_entry(void *ctx, const struct fc_entry *entry)
 {
     struct entry_list *list = ctx;
-    struct fc_document document = {0};
-    struct fc_buf content = {0};
+    struct fc_document document = {};
+    struct fc_buf content = {};
     char path[FC_API_PAGE_PATH_BYTES];
     if (fc_replica_hidden(list->replica, list->participant, entry->version))
         return FC_OK;
@@ -110,10 +110,10 @@ static enum fc_err put_entry(void *ctx, const struct fc_entry *entry)
     bool has_document =
         !label &&
         fc_replica_content(list->replica, list->participant, &entry->key_hash, &content) == FC_OK &&
-        fc_document_read(fc_buf_span(&content), &document, NULL) == FC_OK;
+        fc_document_read(fc_buf_span(&content), &document, nullptr) == FC_OK;
     const char *title = has_document ? document.name : label;
     struct fc_span name = title ? fc_span_str(title) : entry->key;
-    fc_markup(&list->page->main, NULL, "<li><a href=\"%s%s\"><bdi>%.*s</bdi></a></li>\n",
+    fc_markup(&list->page->main, nullptr, "<li><a href=\"%s%s\"><bdi>%.*s</bdi></a></li>\n",
               list->page->root, fc_api_page_path(list->participant, &entry->key_hash, path),
               FC_SPAN_ARGS(name));
     fc_document_finish(&document);
@@ -160,7 +160,7 @@ void fc_page_participant(struct fc_http_call *call)
     fc_page_begin(call, &page);
     bool has_cursor = read_cursor(call, &after);
     const char *id = fc_hex_of(&member.id);
-    fc_markup(&page.path, NULL, "/participants/%s", id);
+    fc_markup(&page.path, nullptr, "/participants/%s", id);
     fc_buf_append(&page.title, certificate->name.data, certificate->name.len);
     fc_markup(&page.main, page.words,
               "<h1><bdi>%.*s</bdi></h1>\n<p class=\"lead\">%.*s · %.*s</p>\n",
@@ -174,15 +174,15 @@ void fc_page_participant(struct fc_http_call *call)
     }
 
     fc_markup(&page.main, page.words, "<h2>{participant.entries}</h2>\n<ul class=\"lines\">\n");
-    fc_markup(&page.feed_query, NULL, "participant=%s", id);
+    fc_markup(&page.feed_query, nullptr, "participant=%s", id);
     page.has_feed = true;
     page.noindex = has_cursor;
     size_t list_start = page.main.len;
-    enum fc_err err = fc_listing_entries(replica, &member.id, has_cursor ? &after : NULL,
+    enum fc_err err = fc_listing_entries(replica, &member.id, has_cursor ? &after : nullptr,
                                          &list.last, put_entry, &list);
     if (page.main.len == list_start && err != FC_E_AGAIN)
         fc_markup(&page.main, page.words, "<li>{participant.no_entries}</li>\n");
-    fc_markup(&page.main, NULL, "</ul>\n");
+    fc_markup(&page.main, nullptr, "</ul>\n");
     if (err == FC_E_AGAIN)
         put_next_link(&page, &list.last);
     fc_page_reply(&page, 200);

@@ -30,7 +30,7 @@ static const char *first_link(struct fc_desc_strings texts)
     for (uint32_t i = 0; i < texts.count; i++)
         if (is_link(texts.items[i]))
             return texts.items[i];
-    return NULL;
+    return nullptr;
 }
 
 /* Begins a property with `count` values, as an array if there are several. Returns the key with
@@ -40,7 +40,7 @@ static const char *begin_values(struct fc_json *json, const char *name, size_t c
     if (count <= 1)
         return name;
     fc_json_array(json, name);
-    return NULL;
+    return nullptr;
 }
 
 static void end_values(struct fc_json *json, size_t count)
@@ -66,7 +66,7 @@ static void put_texts(struct fc_json *json, const char *name, struct fc_desc_tex
             fc_json_text(json, key, text->text);
             continue;
         }
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "@value", text->text);
         fc_rdf_json_language(json, text->language);
         fc_json_end(json);
@@ -80,7 +80,7 @@ static void put_keywords(struct fc_json *json, const char *name, struct fc_desc_
         return;
     fc_json_array(json, name);
     for (uint32_t i = 0; i < keywords.count; i++)
-        fc_json_text(json, NULL, keywords.items[i].text);
+        fc_json_text(json, nullptr, keywords.items[i].text);
     fc_json_end(json);
 }
 
@@ -88,7 +88,7 @@ static void put_names(struct fc_json *json, const char *name, struct fc_desc_val
 {
     const char *key = begin_values(json, name, values.count);
     for (uint32_t i = 0; i < values.count; i++)
-        fc_json_text(json, key, fc_desc_value_name(&values.items[i], NULL, NULL));
+        fc_json_text(json, key, fc_desc_value_name(&values.items[i], nullptr, nullptr));
     end_values(json, values.count);
 }
 
@@ -105,7 +105,7 @@ static void put_licenses(struct fc_json *json, struct fc_desc_values licenses)
             continue;
         }
         begin_thing(json, key, "CreativeWork");
-        put_text(json, "name", fc_desc_value_name(license, NULL, NULL));
+        put_text(json, "name", fc_desc_value_name(license, nullptr, nullptr));
         fc_json_end(json);
     }
     end_values(json, licenses.count);
@@ -133,7 +133,7 @@ static void put_provider(struct fc_json *json, const struct fc_schema_org *entry
         return;
     begin_thing(json, "provider", "Organization");
     fc_json_span(json, "name", entry->provider);
-    put_link(json, "url", entry->by_member ? NULL : entry->description->provider.iri);
+    put_link(json, "url", entry->by_member ? nullptr : entry->description->provider.iri);
     put_agents(json, "contactPoint", "ContactPoint", entry->description->contacts);
     fc_json_end(json);
 }
@@ -183,7 +183,7 @@ static void put_languages(struct fc_json *json, const struct fc_description *des
         const struct fc_desc_value *language = &description->languages.items[i];
         fc_json_text(json, key,
                      language->code ? language->code->code
-                                    : fc_desc_value_name(language, NULL, NULL));
+                                    : fc_desc_value_name(language, nullptr, nullptr));
     }
     end_values(json, description->languages.count);
     if (description->languages.count == 0)
@@ -199,7 +199,7 @@ static void put_download(struct fc_json *json, const char *key,
     put_texts(json, "name", file->titles);
     put_link(json, "contentUrl", fc_desc_distribution_url(file));
     put_names(json, "encodingFormat", file->formats);
-    put_text(json, "contentSize", file->bytes ? size : NULL);
+    put_text(json, "contentSize", file->bytes ? size : nullptr);
     put_licenses(json, file->licenses);
     put_text(json, "dateModified", file->modified);
     fc_json_end(json);
@@ -272,7 +272,7 @@ static void put_service(struct fc_json *json, const struct fc_schema_org *entry)
     const char *endpoint = first_link(description->endpoints);
     put_keywords(json, "category", description->keywords);
     put_text(json, "termsOfService",
-             description->terms.count > 0 ? description->terms.items[0] : NULL);
+             description->terms.count > 0 ? description->terms.items[0] : nullptr);
     put_places(json, "areaServed", description);
     if (endpoint) {
         begin_thing(json, "availableChannel", "ServiceChannel");
@@ -290,13 +290,13 @@ static const struct {
     {"dataset", "Dataset", put_dataset},
     {"service", "Service", put_service},
     {"data service", "Service", put_service},
-    {"participant", "Organization", NULL},
+    {"participant", "Organization", nullptr},
 };
 
 static void put_entry(struct fc_json *json, const struct fc_schema_org *entry, size_t kind)
 {
     const struct fc_description *description = entry->description;
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "@context", "https://schema.org");
     fc_json_text(json, "@type", kinds[kind].type);
     fc_rdf_json_iri(json, "@id", entry->url);
@@ -327,7 +327,7 @@ static const char *escape_markup(struct fc_span json, size_t *len)
     case '&':
         return "\\u0026";
     default:
-        return NULL;
+        return nullptr;
     }
 }
 
@@ -336,7 +336,7 @@ void fc_schema_org_put(const struct fc_schema_org *entry, struct fc_buf *out)
     static const char begin[] = "<script type=\"application/ld+json\" data-here>",
                       end[] = "</script>\n";
     const char *kind = entry->description->kind;
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     size_t i = 0;
     while (i < sizeof kinds / sizeof kinds[0] && (!kind || strcmp(kinds[i].kind, kind) != 0))
         i++;

@@ -45,7 +45,7 @@ static void put_search_box(struct fc_html_page *page, struct fc_span text)
               page->root, FC_SPAN_ARGS(text));
     struct fc_span currency;
     if (fc_http_query(page->call, "currency", &currency) && currency.len > 0)
-        fc_markup(&page->main, NULL, "<input type=\"hidden\" name=\"currency\" value=\"%.*s\">",
+        fc_markup(&page->main, nullptr, "<input type=\"hidden\" name=\"currency\" value=\"%.*s\">",
                   FC_SPAN_ARGS(currency));
     fc_page_columns_hidden_fields(page);
     fc_markup(&page->main, page->words, "<a href=\"%s/help\">{search.help}</a></form>\n",
@@ -85,7 +85,7 @@ static void put_hits(struct fc_html_page *page, const struct fc_readable *readab
                   "aria-label=\"{search.results}\">\n");
         for (uint32_t i = 0; rows && i < result->hit_count; i++)
             fc_page_search_hit(page, &result->hits[i], &rows[i], checks[i].warnings);
-        fc_markup(&page->main, NULL, "</ol>\n");
+        fc_markup(&page->main, nullptr, "</ol>\n");
     }
     for (uint32_t i = 0; rows && i < result->hit_count; i++)
         fc_hit_rows_finish(&rows[i]);
@@ -95,7 +95,7 @@ static void put_hits(struct fc_html_page *page, const struct fc_readable *readab
 static void put_count(struct fc_html_page *page, const struct fc_query_result *result)
 {
     char total[32];
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     (void)snprintf(total, sizeof total, "%s%" PRIu64, result->at_most ? "≤ " : "", result->total);
     if (!page->reading || !fc_search_parts_find(&page->reading->parts, FC_SEARCH_NOT_APPLIED)) {
         fc_markup(&page->main, page->words, "<p class=\"muted\">{search.results}: %s</p>\n", total);
@@ -108,7 +108,7 @@ static void put_count(struct fc_html_page *page, const struct fc_query_result *r
     else if (result->total == 1)
         key = "part.rest.one";
     fc_search_label_message(page->words, key, fc_span_str(total), &text);
-    fc_markup(&page->main, NULL, "<p class=\"muted\">%.*s</p>\n", FC_SPAN_ARGS(text));
+    fc_markup(&page->main, nullptr, "<p class=\"muted\">%.*s</p>\n", FC_SPAN_ARGS(text));
     page->main.failed |= text.failed;
     fc_buf_finish(&text);
 }
@@ -136,7 +136,7 @@ static void put_result(struct fc_html_page *page, const struct fc_readable *read
         fc_markup(&page->main, page->words, "<p>{search.none}</p>\n");
 
     if (result->next.len > 0) {
-        struct fc_buf cursor = {0};
+        struct fc_buf cursor = {};
         struct fc_span sort, search = fc_buf_span(&page->feed_query);
         /* The sentence stays as it was typed, so that the next page says what is not applied. */
         if (page->reading) {
@@ -204,7 +204,7 @@ static void set_links(struct fc_html_page *page)
 static void search_and_render(struct fc_html_page *page, const struct fc_readable *readable,
                               struct fc_query *query, struct fc_search_reading *reading)
 {
-    struct fc_query_result *result = NULL;
+    struct fc_query_result *result = nullptr;
     struct fc_span sort;
     bool is_first_page = !fc_http_query(page->call, "cursor", &query->cursor);
     fc_page_query_defaults(page, query);
@@ -220,7 +220,7 @@ static void search_and_render(struct fc_html_page *page, const struct fc_readabl
 
     enum fc_err err = fc_readable_search(readable, query, &result);
     if (err != FC_OK && !is_first_page) { /* the index was rebuilt: restart at the first page */
-        query->cursor = fc_span(NULL, 0);
+        query->cursor = fc_span(nullptr, 0);
         err = fc_readable_search(readable, query, &result);
     }
 
@@ -270,7 +270,7 @@ bool fc_search_params_read(const struct fc_http_call *call, struct fc_query *que
 static void put_invalid(struct fc_html_page *page, const char *fault)
 {
     page->has_feed = false;
-    fc_page_filter_form(page, NULL);
+    fc_page_filter_form(page, nullptr);
     fc_markup(&page->main, page->words, "<h2>{search.unclear}</h2>\n<p lang=\"en\">%s</p>\n",
               fault);
 }
@@ -287,26 +287,26 @@ static void render_reading(struct fc_html_page *page, const struct fc_readable *
     if (reading->query.len > 0)
         fc_search_query_string_add(&page->feed_query, "q", reading->query);
     page->reading = reading;
-    if (fc_query_parse(&query, reading->query, NULL) == FC_OK &&
+    if (fc_query_parse(&query, reading->query, nullptr) == FC_OK &&
         fc_search_filters_read(page->call, &query, &filters))
         search_and_render(page, readable, &query, reading);
     else
         put_invalid(page, filters.fault);
-    page->reading = NULL;
+    page->reading = nullptr;
 }
 
 /* The search is valid, and `feed_query` has its text and its filters. */
 static void read_and_render(struct fc_html_page *page, const struct fc_readable *readable,
                             struct fc_span text)
 {
-    struct fc_search_reading *reading = NULL;
-    struct fc_buf parameters = {0};
+    struct fc_search_reading *reading = nullptr;
+    struct fc_buf parameters = {};
     struct fc_span filters = fc_buf_span(&page->feed_query), sort;
     if (text.len > 0)
         (void)fc_span_take(&filters, '&');
     fc_buf_put(&parameters, filters);
     if (fc_http_query(page->call, "sort", &sort) &&
-        fc_query_sort_find(sort, &(enum fc_query_sort){0}))
+        fc_query_sort_find(sort, &(enum fc_query_sort){}))
         fc_search_query_string_add(&parameters, "sort", sort);
     const struct fc_search_request request = {.readable = readable,
                                               .text = text,
@@ -372,8 +372,8 @@ void fc_page_provider(struct fc_http_call *call)
 {
     struct fc_html_page page;
     struct fc_query query;
-    struct fc_query_result *result = NULL;
-    struct fc_span id = fc_span(NULL, 0);
+    struct fc_query_result *result = nullptr;
+    struct fc_span id = fc_span(nullptr, 0);
     struct fc_readable readable;
     if (!fc_http_readable(call, &readable))
         return;
@@ -411,7 +411,7 @@ void fc_page_provider(struct fc_http_call *call)
     fc_buf_append(&page.title, name.data, name.len);
     page.has_feed = true;
     summarise_hits(&page, result);
-    fc_markup(&page.main, NULL, "<h1><bdi>%.*s</bdi></h1>\n<p class=\"hash muted\">%.*s</p>\n",
+    fc_markup(&page.main, nullptr, "<h1><bdi>%.*s</bdi></h1>\n<p class=\"hash muted\">%.*s</p>\n",
               FC_SPAN_ARGS(name), FC_SPAN_ARGS(id));
     put_result(&page, &readable, &query, result);
     fc_query_result_destroy(result);

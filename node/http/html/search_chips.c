@@ -9,7 +9,7 @@
 void fc_page_search_query_string(const struct fc_html_page *page, struct fc_search_change change,
                                  struct fc_buf *out)
 {
-    struct fc_buf text = {0}, parameters = {0};
+    struct fc_buf text = {}, parameters = {};
     fc_search_parts_join(&page->reading->parts, change, &text, &parameters);
     if (text.len > 0)
         fc_search_query_string_add(out, "q", fc_buf_span(&text));
@@ -27,7 +27,7 @@ void fc_page_search_query_string(const struct fc_html_page *page, struct fc_sear
 void fc_page_search_parameters(struct fc_html_page *page, unsigned removed_kinds,
                                struct fc_search_parameters *out)
 {
-    struct fc_buf address = {0};
+    struct fc_buf address = {};
     if (!page->reading) {
         fc_search_parameters_add(out, fc_http_query_string(page->call));
         return;
@@ -42,12 +42,12 @@ void fc_page_search_parameters(struct fc_html_page *page, unsigned removed_kinds
 void fc_page_search_hidden_fields(struct fc_html_page *page, unsigned removed_kinds)
 {
     static const char *const names[] = {FC_SEARCH_FILTER_NAMES "q", "interpret", "sort"};
-    struct fc_search_parameters parameters = {0};
+    struct fc_search_parameters parameters = {};
     struct fc_span value;
     fc_page_search_parameters(page, removed_kinds, &parameters);
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
         for (size_t k = 0; fc_search_parameter_at(&parameters, names[i], k, &value); k++)
-            fc_markup(&page->main, NULL, "<input type=\"hidden\" name=\"%s\" value=\"%.*s\">",
+            fc_markup(&page->main, nullptr, "<input type=\"hidden\" name=\"%s\" value=\"%.*s\">",
                       names[i], FC_SPAN_ARGS(value));
     fc_search_parameters_finish(&parameters);
 }
@@ -65,39 +65,39 @@ static void put_buffer(struct fc_html_page *page, struct fc_buf *text)
 static void begin_link(struct fc_html_page *page, const struct fc_search_part *part,
                        struct fc_span other)
 {
-    struct fc_buf address = {0};
+    struct fc_buf address = {};
     /* Another search shows its matches again, and not those that state nothing. */
     const struct fc_search_change change = {part, other, 1U << FC_SEARCH_UNSTATED};
     fc_page_search_query_string(page, change, &address);
-    fc_markup(&page->main, NULL, "<a rel=\"nofollow\" href=\"%s/search?", page->root);
+    fc_markup(&page->main, nullptr, "<a rel=\"nofollow\" href=\"%s/search?", page->root);
     put_buffer(page, &address);
-    fc_markup(&page->main, NULL, "\"");
+    fc_markup(&page->main, nullptr, "\"");
 }
 
 static void put_other_link(struct fc_html_page *page, const struct fc_search_labeller *labeller,
                            const struct fc_search_part *part)
 {
-    struct fc_buf label = {0};
+    struct fc_buf label = {};
     fc_search_label_query(labeller, part->other, &label);
     begin_link(page, part, part->other);
-    fc_markup(&page->main, NULL, "><bdi>");
+    fc_markup(&page->main, nullptr, "><bdi>");
     put_buffer(page, &label);
-    fc_markup(&page->main, NULL, "</bdi></a>");
+    fc_markup(&page->main, nullptr, "</bdi></a>");
 }
 
 static void put_chip(struct fc_html_page *page, const struct fc_search_labeller *labeller,
                      const struct fc_search_part *part)
 {
-    struct fc_buf label = {0}, name = {0};
+    struct fc_buf label = {}, name = {};
     fc_search_label_part(labeller, part, &label);
     fc_search_label_message(page->words, "part.drop", fc_buf_span(&label), &name);
-    fc_markup(&page->main, NULL, "<li>");
-    begin_link(page, part, fc_span(NULL, 0));
-    fc_markup(&page->main, NULL, " class=\"chip\" aria-label=\"");
+    fc_markup(&page->main, nullptr, "<li>");
+    begin_link(page, part, fc_span(nullptr, 0));
+    fc_markup(&page->main, nullptr, " class=\"chip\" aria-label=\"");
     put_buffer(page, &name);
-    fc_markup(&page->main, NULL, "\"><bdi>");
+    fc_markup(&page->main, nullptr, "\"><bdi>");
     put_buffer(page, &label);
-    fc_markup(&page->main, NULL, "</bdi> <span aria-hidden=\"true\">×</span></a></li>\n");
+    fc_markup(&page->main, nullptr, "</bdi> <span aria-hidden=\"true\">×</span></a></li>\n");
 }
 
 static bool has_chip(const struct fc_search_parts *parts, const struct fc_search_part *part)
@@ -119,21 +119,21 @@ static void put_not_applied(struct fc_html_page *page, const struct fc_search_la
         if (part->kind != FC_SEARCH_NOT_APPLIED)
             continue;
         if (part != first)
-            fc_markup(&page->main, NULL, " · ");
-        fc_markup(&page->main, NULL, "<bdi>%.*s</bdi>", FC_SPAN_ARGS(part->typed));
+            fc_markup(&page->main, nullptr, " · ");
+        fc_markup(&page->main, nullptr, "<bdi>%.*s</bdi>", FC_SPAN_ARGS(part->typed));
         if (part->other.len > 0) {
-            fc_markup(&page->main, NULL, " → ");
+            fc_markup(&page->main, nullptr, " → ");
             put_other_link(page, labeller, part);
         }
     }
-    fc_markup(&page->main, NULL, "</p>\n");
+    fc_markup(&page->main, nullptr, "</p>\n");
 }
 
 static void put_other_readings(struct fc_html_page *page, const struct fc_search_labeller *labeller)
 {
     const struct fc_search_parts *parts = &page->reading->parts;
     bool has_other = false;
-    fc_markup(&page->main, NULL, "<p class=\"small readings\">");
+    fc_markup(&page->main, nullptr, "<p class=\"small readings\">");
     for (size_t i = 0; i < parts->count; i++) {
         if (!has_chip(parts, &parts->items[i]) || parts->items[i].other.len == 0)
             continue;
@@ -141,7 +141,7 @@ static void put_other_readings(struct fc_html_page *page, const struct fc_search
             fc_markup(&page->main, page->words, "{part.instead} ");
         has_other = true;
         put_other_link(page, labeller, &parts->items[i]);
-        fc_markup(&page->main, NULL, " · ");
+        fc_markup(&page->main, nullptr, " · ");
     }
     fc_markup(&page->main, page->words,
               "<a rel=\"nofollow\" href=\"%s%.*s&amp;interpret=false\">{part.as_words}</a></p>\n",
@@ -156,7 +156,7 @@ void fc_page_search_chips(struct fc_html_page *page, const struct fc_query_resul
     for (size_t i = 0; i < parts->count; i++)
         if (has_chip(parts, &parts->items[i]))
             put_chip(page, &labeller, &parts->items[i]);
-    fc_markup(&page->main, NULL, "</ul>\n");
+    fc_markup(&page->main, nullptr, "</ul>\n");
     put_not_applied(page, &labeller);
     if (parts->is_sentence)
         put_other_readings(page, &labeller);
@@ -169,8 +169,8 @@ void fc_page_search_chips(struct fc_html_page *page, const struct fc_query_resul
 static void put_loosening(struct fc_html_page *page, const struct fc_search_labeller *labeller,
                           const struct fc_search_loosening *loosening)
 {
-    struct fc_buf text = {0}, price = {0};
-    struct fc_span other = fc_span(NULL, 0);
+    struct fc_buf text = {}, price = {};
+    struct fc_span other = fc_span(nullptr, 0);
     if (loosening->uses_other) {
         other = loosening->part->other;
         fc_buf_format(&text, "%s ", fc_word(page->words, "part.instead"));
@@ -187,11 +187,11 @@ static void put_loosening(struct fc_html_page *page, const struct fc_search_labe
         text.failed |= price.failed;
         fc_buf_finish(&price);
     }
-    fc_markup(&page->main, NULL, "<li>");
+    fc_markup(&page->main, nullptr, "<li>");
     begin_link(page, loosening->part, other);
-    fc_markup(&page->main, NULL, " class=\"chip\">");
+    fc_markup(&page->main, nullptr, " class=\"chip\">");
     put_buffer(page, &text);
-    fc_markup(&page->main, NULL, ")</a></li>\n");
+    fc_markup(&page->main, nullptr, ")</a></li>\n");
 }
 
 void fc_page_search_loosenings(struct fc_html_page *page, const struct fc_query_result *result)
@@ -203,5 +203,5 @@ void fc_page_search_loosenings(struct fc_html_page *page, const struct fc_query_
               "<div class=\"blocking\"><p>{search.blocking}</p><ul class=\"chips\">\n");
     for (size_t i = 0; i < page->reading->loosening_count; i++)
         put_loosening(page, &labeller, &page->reading->loosenings[i]);
-    fc_markup(&page->main, NULL, "</ul></div>\n");
+    fc_markup(&page->main, nullptr, "</ul></div>\n");
 }

@@ -159,7 +159,7 @@ struct tags {
 static struct tags tags_of(const struct feed *feed, const struct fc_query_hit *hit)
 {
     const uint32_t warnings = fc_warnings_of_hit(feed->replica, hit, fc_http_now_ms(feed->call));
-    struct tags tags = {0};
+    struct tags tags = {};
     if (hit->kind.len > 0)
         tags.items[tags.count++] = hit->kind;
     if (is_copy(hit))
@@ -177,7 +177,7 @@ static void put_atom_entry(const struct feed *feed, uint32_t i, struct fc_buf *o
     const struct fc_query_hit *hit = &feed->result->hits[i];
     char id[192], time[FC_DATE_TEXT_BYTES], url[FC_HTTP_BASE_BYTES + FC_API_PAGE_PATH_BYTES];
     entry_id(hit, id);
-    fc_markup(out, NULL,
+    fc_markup(out, nullptr,
               "<entry>\n<id>%s</id>\n<title>%.*s</title>\n<updated>%s</updated>\n"
               "<link rel=\"alternate\" type=\"text/html\" href=\"%s\"/>\n"
               "<author><name>%.*s</name></author>\n",
@@ -185,17 +185,17 @@ static void put_atom_entry(const struct feed *feed, uint32_t i, struct fc_buf *o
               entry_url(feed, hit, url), FC_SPAN_ARGS(author_of(hit)));
     const struct tags tags = tags_of(feed, hit);
     for (size_t k = 0; k < tags.count; k++)
-        fc_markup(out, NULL, "<category term=\"%.*s\"/>\n", FC_SPAN_ARGS(tags.items[k]));
+        fc_markup(out, nullptr, "<category term=\"%.*s\"/>\n", FC_SPAN_ARGS(tags.items[k]));
     if (is_copy(hit))
-        fc_markup(out, NULL, "<contributor><name>%.*s</name></contributor>\n",
+        fc_markup(out, nullptr, "<contributor><name>%.*s</name></contributor>\n",
                   FC_SPAN_ARGS(hit->member));
-    struct fc_buf summary = {0};
+    struct fc_buf summary = {};
     append_summary(hit, &summary);
     if (summary.len > 0)
-        fc_markup(out, NULL, "<summary>%.*s</summary>\n", FC_SPAN_ARGS(summary));
+        fc_markup(out, nullptr, "<summary>%.*s</summary>\n", FC_SPAN_ARGS(summary));
     out->failed |= summary.failed;
     fc_buf_finish(&summary);
-    fc_markup(out, NULL, "</entry>\n");
+    fc_markup(out, nullptr, "</entry>\n");
 }
 
 static void put_atom(const struct feed *feed, struct fc_buf *out)
@@ -204,7 +204,7 @@ static void put_atom(const struct feed *feed, struct fc_buf *out)
     char time[FC_DATE_TEXT_BYTES];
     for (uint32_t i = 0; i < feed->count; i++)
         newest_ms = feed->changed_ms[i] > newest_ms ? feed->changed_ms[i] : newest_ms;
-    fc_markup(out, NULL,
+    fc_markup(out, nullptr,
               "<?xml version=\"1.0\" encoding=\"utf-8\"?>\n"
               "<feed xmlns=\"http://www.w3.org/2005/Atom\">\n<id>%s</id>\n<title>%.*s</title>\n"
               "<updated>%s</updated>\n<author><name>fedcat</name></author>\n"
@@ -215,12 +215,13 @@ static void put_atom(const struct feed *feed, struct fc_buf *out)
               FC_SPAN_ARGS(feed->self), feed->base, feed->query.len ? "?" : "",
               FC_SPAN_ARGS(feed->query));
     if (feed->next.len > 0) {
-        fc_markup(out, NULL, "<link rel=\"next\" type=\"application/atom+xml\" href=\"%.*s\"/>\n",
+        fc_markup(out, nullptr,
+                  "<link rel=\"next\" type=\"application/atom+xml\" href=\"%.*s\"/>\n",
                   FC_SPAN_ARGS(feed->next));
     }
     for (uint32_t i = 0; i < feed->count; i++)
         put_atom_entry(feed, i, out);
-    fc_markup(out, NULL, "</feed>\n");
+    fc_markup(out, nullptr, "</feed>\n");
 }
 
 /* -- JSON Feed --------------------------------------------------------------------------------- */
@@ -230,17 +231,17 @@ static void put_json_item(struct fc_json *json, const struct feed *feed, uint32_
     const struct fc_query_hit *hit = &feed->result->hits[i];
     char id[192], url[FC_HTTP_BASE_BYTES + FC_API_PAGE_PATH_BYTES];
     entry_id(hit, id);
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "id", id);
     fc_json_text(json, "url", entry_url(feed, hit, url));
     fc_json_span(json, "title", title_of(hit));
-    struct fc_buf summary = {0};
+    struct fc_buf summary = {};
     append_summary(hit, &summary);
     fc_json_span(json, "content_text", fc_buf_span(&summary));
     fc_buf_finish(&summary);
     fc_json_time(json, "date_modified", feed->changed_ms[i]);
     fc_json_array(json, "authors");
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_span(json, "name", author_of(hit));
     fc_json_end(json);
     fc_json_end(json);
@@ -248,7 +249,7 @@ static void put_json_item(struct fc_json *json, const struct feed *feed, uint32_
     if (tags.count > 0) {
         fc_json_array(json, "tags");
         for (size_t k = 0; k < tags.count; k++)
-            fc_json_span(json, NULL, tags.items[k]);
+            fc_json_span(json, nullptr, tags.items[k]);
         fc_json_end(json);
     }
     fc_json_end(json);
@@ -256,14 +257,14 @@ static void put_json_item(struct fc_json *json, const struct feed *feed, uint32_
 
 static void put_json(const struct feed *feed, struct fc_buf *out)
 {
-    struct fc_buf page = {0};
+    struct fc_buf page = {};
     struct fc_json *json = fc_json_create();
-    fc_markup(&page, NULL, "%s/search", feed->base);
+    fc_markup(&page, nullptr, "%s/search", feed->base);
     if (feed->query.len > 0)
         fc_buf_append(&page, "?", 1);
     fc_buf_append(&page, feed->query.data, feed->query.len);
 
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "version", "https://jsonfeed.org/version/1.1");
     fc_json_span(json, "title", fc_buf_span(&feed->title));
     fc_json_span(json, "home_page_url", fc_buf_span(&page));
@@ -328,7 +329,7 @@ static void set_validators(const struct feed *feed, struct fc_span body)
 static bool run_query(struct feed *feed)
 {
     static const char *const names[] = {FC_SEARCH_FILTER_NAMES "q", "limit", "cursor", "lang",
-                                        NULL};
+                                        nullptr};
     struct fc_http_call *call = feed->call;
     struct fc_query query;
     fc_query_init(&query);
@@ -374,10 +375,10 @@ static void reply_with_feed(struct feed *feed, const char *media_type,
                             void (*render)(const struct feed *feed, struct fc_buf *out))
 {
     struct fc_entry_times times = {.known = false};
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     feed->changed_ms = calloc(feed->count + 1, sizeof *feed->changed_ms);
     if (!feed->changed_ms) {
-        fc_http_fail_err(feed->call, FC_E_NOMEM, NULL);
+        fc_http_fail_err(feed->call, FC_E_NOMEM, nullptr);
         return;
     }
     for (uint32_t i = 0; i < feed->count; i++)

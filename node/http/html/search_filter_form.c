@@ -56,7 +56,7 @@ static struct fc_span label_of(const struct fc_html_page *page, enum fc_facet fa
     (void)snprintf(key, sizeof key, "%s.%.*s", prefix, FC_SPAN_ARGS(value->value));
     /* Only a facet whose definition lists `values` has messages for them. */
     const char *message =
-        fc_filter_syntaxes[fc_facet_field(facet)].values ? fc_word(page->words, key) : NULL;
+        fc_filter_syntaxes[fc_facet_field(facet)].values ? fc_word(page->words, key) : nullptr;
     if (facet == FC_FACET_LICENSE && fc_span_eq(value->name, fc_span_str("Public domain")))
         message = fc_word(page->words, "license.public-domain");
     if (message)
@@ -73,7 +73,7 @@ static void put_checkbox(struct fc_html_page *page, enum fc_facet facet,
     struct fc_span label = label_of(page, facet, value);
     if (value->count > 0)
         snprintf(count, sizeof count, "%" PRIu64, value->count);
-    fc_markup(&page->main, NULL,
+    fc_markup(&page->main, nullptr,
               "<li><label><input type=\"checkbox\" name=\"%s\" value=\"%.*s\"%s> <bdi "
               "class=\"name\">%.*s</bdi> <span class=\"number muted\">%s</span></label></li>\n",
               fc_facet_name(facet), FC_SPAN_ARGS(value->value), ticked ? " checked" : "",
@@ -103,7 +103,7 @@ static bool is_listed(const struct fc_query_facet *counts, struct fc_span value)
 static void put_checkboxes(struct fc_html_page *page, const struct fc_query_facet *counts)
 {
     struct fc_span value;
-    fc_markup(&page->main, NULL, "<ul>\n");
+    fc_markup(&page->main, nullptr, "<ul>\n");
     for (size_t i = 0;
          fc_search_parameter_at(page->fields, fc_facet_name(counts->facet), i, &value); i++)
         if (value.len > 0 && !is_listed(counts, value))
@@ -115,7 +115,7 @@ static void put_checkboxes(struct fc_html_page *page, const struct fc_query_face
         if (ticked || label_of(page, counts->facet, counted).len > 0)
             put_checkbox(page, counts->facet, counted, ticked);
     }
-    fc_markup(&page->main, NULL, "</ul>");
+    fc_markup(&page->main, nullptr, "</ul>");
 }
 
 static void put_cost_fields(struct fc_html_page *page)
@@ -152,10 +152,11 @@ static void put_facet(struct fc_html_page *page, const struct fc_query_result *r
         return;
 
     snprintf(key, sizeof key, "facet.name.%s", fc_facet_name(facet));
-    fc_markup(&page->main, NULL, "<fieldset><legend>%s</legend>", fc_word(page->words, key));
+    fc_markup(&page->main, nullptr, "<fieldset><legend>%s</legend>", fc_word(page->words, key));
     (void)snprintf(key, sizeof key, "facet.note.%s", fc_facet_name(facet));
     if (fc_word(page->words, key))
-        fc_markup(&page->main, NULL, "<p class=\"small muted\">%s</p>", fc_word(page->words, key));
+        fc_markup(&page->main, nullptr, "<p class=\"small muted\">%s</p>",
+                  fc_word(page->words, key));
     if (has_values)
         put_checkboxes(page, &counts);
 
@@ -167,13 +168,13 @@ static void put_facet(struct fc_html_page *page, const struct fc_query_result *r
                   "aria-label=\"{filter.place}\" placeholder=\"{filter.place}\"></div>",
                   FC_SPAN_ARGS(query_value(page, "place_name")));
     }
-    fc_markup(&page->main, NULL, "</fieldset>\n");
+    fc_markup(&page->main, nullptr, "</fieldset>\n");
 }
 
 static void put_text_field(struct fc_html_page *page, const char *name, const char *label_key,
                            const char *unit, const char *placeholder)
 {
-    fc_markup(&page->main, NULL,
+    fc_markup(&page->main, nullptr,
               "<label>%s%s%s%s <input class=\"field\" name=\"%s\" value=\"%.*s\" "
               "placeholder=\"%s\"></label> ",
               fc_word(page->words, label_key), unit[0] ? " (" : "", unit, unit[0] ? ")" : "", name,
@@ -215,7 +216,7 @@ static void put_size_fields(struct fc_html_page *page, const struct fc_query_res
     }
     put_text_field(page, "near", "filter.near", "", "");
     put_text_field(page, "near_km", "filter.radius", "", "50");
-    fc_markup(&page->main, NULL, "</div></fieldset>\n");
+    fc_markup(&page->main, nullptr, "</div></fieldset>\n");
 }
 
 static void put_date_range(struct fc_html_page *page, const char *title_key, const char *from_name,
@@ -234,9 +235,9 @@ static void put_date_range(struct fc_html_page *page, const char *title_key, con
 static void put_order(struct fc_html_page *page, struct fc_span value, struct fc_span name,
                       bool is_selected)
 {
-    struct fc_buf label = {0};
+    struct fc_buf label = {};
     fc_search_label_order(page->words, name, &label);
-    fc_markup(&page->main, NULL, "<option value=\"%.*s\"%s>%.*s</option>", FC_SPAN_ARGS(value),
+    fc_markup(&page->main, nullptr, "<option value=\"%.*s\"%s>%.*s</option>", FC_SPAN_ARGS(value),
               is_selected ? " selected" : "", FC_SPAN_ARGS(label));
     page->main.failed |= label.failed;
     fc_buf_finish(&label);
@@ -245,8 +246,8 @@ static void put_order(struct fc_html_page *page, struct fc_span value, struct fc
 static void put_sort(struct fc_html_page *page)
 {
     static const char *const offered[] = {"best", "modified", "newest", "oldest",
-                                          "name", "monthly",  NULL};
-    const struct fc_search_part *part = NULL;
+                                          "name", "monthly",  nullptr};
+    const struct fc_search_part *part = nullptr;
     struct fc_span order = fc_span_str("best");
     if (page->reading)
         part = fc_search_parts_find(&page->reading->parts, FC_SEARCH_ORDER);
@@ -266,7 +267,7 @@ static void put_sort(struct fc_html_page *page)
     }
     if (!fc_span_is_one_of(order, offered)) /* only links and queries ask for the others */
         put_order(page, order, order, true);
-    fc_markup(&page->main, NULL, "</select></div></fieldset>\n");
+    fc_markup(&page->main, nullptr, "</select></div></fieldset>\n");
 }
 
 /* Carries over the filters that have no visible field. Returns whether the request has any
@@ -292,15 +293,16 @@ static bool put_hidden_fields(struct fc_html_page *page)
             snprintf(padded_name, sizeof padded_name, " %s ", names[i]);
             has_filter = has_filter || (value.len > 0 && strcmp(names[i], "currency") != 0);
             if (value.len > 0 && !strstr(with_field, padded_name) && (!has_field || k > 0)) {
-                fc_markup(&page->main, NULL, "<input type=\"hidden\" name=\"%s\" value=\"%.*s\">",
-                          names[i], FC_SPAN_ARGS(value));
+                fc_markup(&page->main, nullptr,
+                          "<input type=\"hidden\" name=\"%s\" value=\"%.*s\">", names[i],
+                          FC_SPAN_ARGS(value));
             }
         }
     }
     return has_filter;
 }
 
-static const char *const certificate_facets[] = {FC_CERTIFICATE_FACETS, NULL};
+static const char *const certificate_facets[] = {FC_CERTIFICATE_FACETS, nullptr};
 
 /* Returns false if the form has no checkboxes for a facet of this name. */
 static bool find_facet(const char *name, enum fc_facet *out)
@@ -330,16 +332,16 @@ static void put_certificates(struct fc_html_page *page, const struct fc_query_re
             fc_markup(&page->main, page->words, "<fieldset><legend>{facet.name.label}</legend>");
         (void)snprintf(title, sizeof title, "facet.name.%s", *name);
         (void)snprintf(note, sizeof note, "facet.note.%s", *name);
-        fc_markup(&page->main, NULL,
+        fc_markup(&page->main, nullptr,
                   "<details class=\"level\"%s><summary>%s</summary><p class=\"small muted\">%s</p>",
                   listed == 0 || is_used ? " open" : "", fc_word(page->words, title),
                   fc_word(page->words, note));
         put_checkboxes(page, &counts);
-        fc_markup(&page->main, NULL, "</details>");
+        fc_markup(&page->main, nullptr, "</details>");
         listed++;
     }
     if (listed > 0)
-        fc_markup(&page->main, NULL, "</fieldset>\n");
+        fc_markup(&page->main, nullptr, "</fieldset>\n");
 }
 
 /* Appends the group's fields, if this form has any for it. */
@@ -371,9 +373,9 @@ static bool has_any(const struct fc_html_page *page, const char *const *paramete
 static bool is_group_used(const struct fc_html_page *page, const char *name)
 {
     static const char *const date[] = {"modified_from", "modified_to", "time_from", "time_to",
-                                       NULL};
-    static const char *const place[] = {"place", "place_name", NULL};
-    static const char *const site[] = {"near", "near_km", NULL};
+                                       nullptr};
+    static const char *const place[] = {"place", "place_name", nullptr};
+    static const char *const site[] = {"near", "near_km", nullptr};
     enum fc_facet facet;
     if (strcmp(name, "date") == 0)
         return has_any(page, date);
@@ -415,14 +417,14 @@ static void put_more_filters(struct fc_html_page *page, const struct fc_query_re
     if (page->main.len == first_group)
         page->main.len = start;
     else
-        fc_markup(&page->main, NULL, "</div></details>");
+        fc_markup(&page->main, nullptr, "</div></details>");
 }
 
 static void put_clearing_link(struct fc_html_page *page)
 {
     const struct fc_search_change change = {
         .removed_kinds = ~(1U << FC_SEARCH_WORDS | 1U << FC_SEARCH_CURRENCY)};
-    struct fc_buf address = {0};
+    struct fc_buf address = {};
     if (page->reading)
         fc_page_search_query_string(page, change, &address);
     else
@@ -448,14 +450,14 @@ static bool has_chosen_filter(const struct fc_html_page *page)
 void fc_page_filter_form(struct fc_html_page *page, const struct fc_query_result *result)
 {
     static const char *const carried[] = {"q", "interpret"};
-    struct fc_search_parameters fields = {0};
+    struct fc_search_parameters fields = {};
     /* Another search shows its matches again, and not those that state nothing. */
     fc_page_search_parameters(page, 1U << FC_SEARCH_UNSTATED, &fields);
     page->fields = &fields;
-    fc_markup(&page->main, NULL, "<form action=\"%s/search\" class=\"row\">", page->root);
+    fc_markup(&page->main, nullptr, "<form action=\"%s/search\" class=\"row\">", page->root);
     for (size_t i = 0; i < sizeof carried / sizeof carried[0]; i++)
         if (query_value(page, carried[i]).len > 0)
-            fc_markup(&page->main, NULL, "<input type=\"hidden\" name=\"%s\" value=\"%.*s\">",
+            fc_markup(&page->main, nullptr, "<input type=\"hidden\" name=\"%s\" value=\"%.*s\">",
                       carried[i], FC_SPAN_ARGS(query_value(page, carried[i])));
     fc_page_columns_hidden_fields(page);
     const bool filtered = put_hidden_fields(page);
@@ -466,7 +468,7 @@ void fc_page_filter_form(struct fc_html_page *page, const struct fc_query_result
 
     put_groups(page, result, FC_FILTER_MAIN);
     put_sort(page);
-    fc_markup(&page->main, NULL, "</div>");
+    fc_markup(&page->main, nullptr, "</div>");
     put_more_filters(page, result);
 
     fc_markup(&page->main, page->words,
@@ -474,7 +476,7 @@ void fc_page_filter_form(struct fc_html_page *page, const struct fc_query_result
               "<p><button class=\"button\">{filter.apply}</button>");
     if (filtered)
         put_clearing_link(page);
-    fc_markup(&page->main, NULL, "</p></details></form>\n");
-    page->fields = NULL;
+    fc_markup(&page->main, nullptr, "</p></details></form>\n");
+    page->fields = nullptr;
     fc_search_parameters_finish(&fields);
 }

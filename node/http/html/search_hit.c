@@ -65,15 +65,15 @@ static void put_reason(struct fc_html_page *page, const struct fc_query_reason *
 {
     struct fc_span label = field_label(page, reason);
     struct fc_span found = matched_word(page, reason);
-    fc_markup(&page->main, NULL, "%.*s: ", FC_SPAN_ARGS(label));
+    fc_markup(&page->main, nullptr, "%.*s: ", FC_SPAN_ARGS(label));
     /* The typed word is shown too, unless it matched directly. */
     if (reason->via != FC_VIA_WORD) {
         const char *arrow = reason->via == FC_VIA_RELATED ? " ≈ " : " → ";
-        fc_markup(&page->main, NULL, "<bdi>%.*s</bdi>%s", FC_SPAN_ARGS(reason->typed),
+        fc_markup(&page->main, nullptr, "<bdi>%.*s</bdi>%s", FC_SPAN_ARGS(reason->typed),
                   found.len > 0 ? arrow : "");
     }
     if (found.len > 0)
-        fc_markup(&page->main, NULL, "<bdi>%.*s</bdi>", FC_SPAN_ARGS(found));
+        fc_markup(&page->main, nullptr, "<bdi>%.*s</bdi>", FC_SPAN_ARGS(found));
 }
 
 /* Appends the line that says why a hit matched, as node/web/js/search_reasons.js does. Appends
@@ -84,10 +84,10 @@ static void put_hit_reasons(struct fc_html_page *page, const struct fc_query_hit
         return;
     fc_markup(&page->main, page->words, "<p class=\"small muted matched\">{hit.matched}");
     for (uint32_t i = 0; i < hit->reason_count; i++) {
-        fc_markup(&page->main, NULL, "%s", i > 0 ? " · " : " – ");
+        fc_markup(&page->main, nullptr, "%s", i > 0 ? " · " : " – ");
         put_reason(page, &hit->reasons[i]);
     }
-    fc_markup(&page->main, NULL, "</p>");
+    fc_markup(&page->main, nullptr, "</p>");
 }
 
 /* Lists the other publishers of the same offer, each with a link to its entry. */
@@ -99,11 +99,11 @@ static void put_other_publishers(struct fc_html_page *page, const struct fc_quer
     for (uint32_t i = 0; i < hit->other_count; i++) {
         const struct fc_query_origin *other = &hit->others[i];
         char path[FC_API_PAGE_PATH_BYTES];
-        fc_markup(&page->main, NULL, "%s<a href=\"%s%s\"><bdi>%.*s</bdi></a>", i > 0 ? ", " : "",
+        fc_markup(&page->main, nullptr, "%s<a href=\"%s%s\"><bdi>%.*s</bdi></a>", i > 0 ? ", " : "",
                   page->root, fc_api_page_path(&other->participant, &other->key_hash, path),
                   FC_SPAN_ARGS(other->member.len > 0 ? other->member : other->key));
     }
-    fc_markup(&page->main, NULL, "</p>");
+    fc_markup(&page->main, nullptr, "</p>");
 }
 
 /* Lists up to `shown_max` values of a field, and "…" if there are more. `card` is the index's
@@ -121,7 +121,7 @@ static void put_names(struct fc_html_page *page, struct fc_span card, enum fc_ca
             name = fc_word(page->words, "license.public-domain");
         if (fc_files_is_link(name))
             continue;
-        fc_markup(&page->main, NULL, "<span>%s</span> ", count < shown_max ? name : "…");
+        fc_markup(&page->main, nullptr, "<span>%s</span> ", count < shown_max ? name : "…");
         count++;
     }
 }
@@ -134,7 +134,8 @@ static void put_card_rows(struct fc_html_page *page, const struct fc_fact_rows *
         const struct fc_fact_row *row = &rows->list[i];
         const bool is_cost = strcmp(row->name, "price") == 0 || strcmp(row->name, "monthly") == 0;
         for (uint32_t k = 0; is_cost == about_cost && k < row->card.count; k++)
-            fc_markup(&page->main, NULL, is_cost ? "<p class=\"cost\">%s</p>" : "<span>%s</span> ",
+            fc_markup(&page->main, nullptr,
+                      is_cost ? "<p class=\"cost\">%s</p>" : "<span>%s</span> ",
                       row->card.items[k]);
     }
 }
@@ -144,17 +145,18 @@ static void put_card_facts(struct fc_html_page *page, const struct fc_query_hit 
 {
     struct fc_span card = hit->card;
     fc_page_card_certificates(page, &rows->rows);
-    fc_markup(&page->main, NULL, "<p class=\"file-facts\">");
+    fc_markup(&page->main, nullptr, "<p class=\"file-facts\">");
     put_card_rows(page, &rows->rows, false);
     if (hit->has_distance)
-        fc_markup(&page->main, NULL, "<span>%s</span> ", rows->site_note);
+        fc_markup(&page->main, nullptr, "<span>%s</span> ", rows->site_note);
     put_names(page, card, FC_CARD_FORMAT, 5);
     put_names(page, card, FC_CARD_LICENSE, 2);
     const char *modified = fc_card_next(&card, FC_CARD_MODIFIED);
     if (modified)
-        fc_html_updated(&(struct fc_value_writer){&page->main, page->words, page->languages, NULL},
-                        modified);
-    fc_markup(&page->main, NULL, "</p>");
+        fc_html_updated(
+            &(struct fc_value_writer){&page->main, page->words, page->languages, nullptr},
+            modified);
+    fc_markup(&page->main, nullptr, "</p>");
 }
 
 void fc_page_hit_link(struct fc_html_page *page, const struct fc_query_hit *hit)
@@ -164,16 +166,16 @@ void fc_page_hit_link(struct fc_html_page *page, const struct fc_query_hit *hit)
     struct fc_span provider = fc_title_provider(hit->provider, hit->member);
     const struct fc_title title = {hit->name.text, hit->kind,
                                    hit->provider.len ? provider : hit->provider, hit->key};
-    struct fc_buf name = {0};
+    struct fc_buf name = {};
     fc_title_put(&name, page->words, &title);
     char path[FC_API_PAGE_PATH_BYTES];
     fc_api_page_path(&hit->participant, &hit->key_hash, path);
-    fc_markup(&page->main, NULL, "<a href=\"%s%s", page->root, path);
+    fc_markup(&page->main, nullptr, "<a href=\"%s%s", page->root, path);
     if (page->currency && strcmp(page->currency, "EUR") != 0)
-        fc_markup(&page->main, NULL, "?currency=%s", page->currency);
-    fc_markup(&page->main, NULL, "\"><bdi");
+        fc_markup(&page->main, nullptr, "?currency=%s", page->currency);
+    fc_markup(&page->main, nullptr, "\"><bdi");
     fc_markup_language(&page->main, hit->name.language);
-    fc_markup(&page->main, NULL, ">%.*s</bdi></a>", FC_SPAN_ARGS(name));
+    fc_markup(&page->main, nullptr, ">%.*s</bdi></a>", FC_SPAN_ARGS(name));
     fc_buf_finish(&name);
 }
 
@@ -186,7 +188,7 @@ void fc_page_hit_more(struct fc_html_page *page, const struct fc_query_hit *hit,
     if (rows->group.len == 0 || !mark)
         return;
     (void)snprintf(count, sizeof count, "%u", hit->more);
-    fc_markup(&page->main, NULL,
+    fc_markup(&page->main, nullptr,
               " <a class=\"siblings\" rel=\"nofollow\" "
               "href=\"%s/search?%.*s&amp;%.*s&amp;sort=%.*s\">%.*s%s%s</a>",
               page->root, FC_SPAN_ARGS(page->link_query), FC_SPAN_ARGS(filter),
@@ -197,7 +199,7 @@ void fc_page_hit_more(struct fc_html_page *page, const struct fc_query_hit *hit,
 void fc_page_hit_badges(struct fc_html_page *page, const struct fc_query_hit *hit,
                         uint32_t warnings)
 {
-    fc_page_warnings(page, warnings, NULL);
+    fc_page_warnings(page, warnings, nullptr);
     /* A hit from a private view is a decrypted restricted offer. */
     if (hit->view != 0) {
         fc_markup(&page->main, page->words,
@@ -210,9 +212,9 @@ void fc_page_hit_badges(struct fc_html_page *page, const struct fc_query_hit *hi
 static void put_signer(struct fc_html_page *page, struct fc_span member)
 {
     const char *text = fc_word(page->words, "hit.via");
-    const char *placeholder = text ? strstr(text, "{name}") : NULL;
+    const char *placeholder = text ? strstr(text, "{name}") : nullptr;
     if (placeholder)
-        fc_markup(&page->main, NULL, " · %.*s%.*s%s", (int)(placeholder - text), text,
+        fc_markup(&page->main, nullptr, " · %.*s%.*s%s", (int)(placeholder - text), text,
                   FC_SPAN_ARGS(member), placeholder + strlen("{name}"));
 }
 
@@ -220,14 +222,14 @@ void fc_page_search_hit(struct fc_html_page *page, const struct fc_query_hit *hi
                         const struct fc_hit_rows *rows, uint32_t warnings)
 {
     const struct fc_span provider = fc_title_provider(hit->provider, hit->member);
-    fc_markup(&page->main, NULL, "<li class=\"card hit\"><h2>");
+    fc_markup(&page->main, nullptr, "<li class=\"card hit\"><h2>");
     fc_page_hit_link(page, hit);
-    fc_markup(&page->main, NULL, "</h2>");
+    fc_markup(&page->main, nullptr, "</h2>");
     put_card_rows(page, &rows->rows, true);
     if (hit->snippet.text.len > 0) {
-        fc_markup(&page->main, NULL, "<p class=\"snippet\"");
+        fc_markup(&page->main, nullptr, "<p class=\"snippet\"");
         fc_markup_language(&page->main, hit->snippet.language);
-        fc_markup(&page->main, NULL, ">%.*s</p>", FC_SPAN_ARGS(hit->snippet.text));
+        fc_markup(&page->main, nullptr, ">%.*s</p>", FC_SPAN_ARGS(hit->snippet.text));
     }
     put_card_facts(page, hit, rows);
     fc_page_hit_badges(page, hit, warnings);
@@ -236,14 +238,14 @@ void fc_page_search_hit(struct fc_html_page *page, const struct fc_query_hit *hi
      * not shown beside the name of a different provider. */
     bool hide_country = hit->country_from == FC_SAID_MEMBER && !fc_span_eq(provider, hit->member);
     struct fc_span country = hide_country ? fc_span_str("") : hit->country;
-    fc_markup(&page->main, NULL, "<p class=\"origin\">%.*s%s%.*s", FC_SPAN_ARGS(provider),
+    fc_markup(&page->main, nullptr, "<p class=\"origin\">%.*s%s%.*s", FC_SPAN_ARGS(provider),
               provider.len && country.len ? " · " : "",
               FC_SPAN_ARGS(fc_locale_country_name(page->words, country)));
     if (hit->origin == FC_OFFER_COPY)
         put_signer(page, hit->member);
-    fc_markup(&page->main, NULL, "</p>");
+    fc_markup(&page->main, nullptr, "</p>");
     fc_page_hit_more(page, hit, rows);
     put_hit_reasons(page, hit);
     put_other_publishers(page, hit);
-    fc_markup(&page->main, NULL, "</li>\n");
+    fc_markup(&page->main, nullptr, "</li>\n");
 }

@@ -15,18 +15,18 @@ static void put_town_note(struct fc_html_page *page, const struct fc_query_fault
     const char *text = fc_word(page->words, note->meant ? "note.towns" : "note.town");
     const char *placeholder = strstr(text, "{meant}");
     if (placeholder)
-        fc_markup(&page->main, NULL, "<p>%.*s%s%s</p>\n", (int)(placeholder - text), text,
+        fc_markup(&page->main, nullptr, "<p>%.*s%s%s</p>\n", (int)(placeholder - text), text,
                   note->meant, placeholder + strlen("{meant}"));
     else
-        fc_markup(&page->main, NULL, "<p>%s</p>\n", text);
+        fc_markup(&page->main, nullptr, "<p>%s</p>\n", text);
 }
 
 void fc_page_search_notes(struct fc_html_page *page, const struct fc_query *query,
                           const struct fc_query_result *result)
 {
     const char *text = fc_word(page->words, "search.truncated");
-    const char *placeholder = text ? strstr(text, "{count}") : NULL;
-    struct fc_query_fault note = {0};
+    const char *placeholder = text ? strstr(text, "{count}") : nullptr;
+    struct fc_query_fault note = {};
     fc_query_note_towns(query, &note);
     if (note.text[0])
         put_town_note(page, &note);
@@ -51,7 +51,7 @@ void fc_page_search_notes(struct fc_html_page *page, const struct fc_query *quer
     if (result->truncated > 0 && placeholder) {
         char count[24];
         (void)snprintf(count, sizeof count, "%" PRIu64, (uint64_t)result->truncated);
-        fc_markup(&page->main, NULL, "<p class=\"small muted\">%.*s%s%s</p>\n",
+        fc_markup(&page->main, nullptr, "<p class=\"small muted\">%.*s%s%s</p>\n",
                   (int)(placeholder - text), text, count, placeholder + strlen("{count}"));
     }
 }
@@ -62,7 +62,7 @@ void fc_page_attestation_notes(struct fc_html_page *page, const struct fc_query_
     if (result->by_attestation && result->issuers != FC_ISSUERS_READY) {
         const char *message_key =
             result->issuers == FC_ISSUERS_NONE ? "search.no_issuers" : "search.unreadable_issuers";
-        fc_markup(&page->main, NULL, "<p><strong>%s</strong></p>\n",
+        fc_markup(&page->main, nullptr, "<p><strong>%s</strong></p>\n",
                   fc_word(page->words, message_key));
     }
     if (result->pending_offers > PENDING_IGNORED)
@@ -75,7 +75,7 @@ void fc_page_index_progress(struct fc_html_page *page, struct fc_replica *replic
     const struct fc_index_progress at = fc_http_retry_after_index(page->call, replica);
     char done[24], total[24], left[32];
     (void)snprintf(left, sizeof left, "%" PRIu64, at.seconds_left);
-    fc_markup(&page->head, NULL,
+    fc_markup(&page->head, nullptr,
               "<noscript><meta http-equiv=\"refresh\" content=\"%s\"></noscript>\n", left);
     (void)snprintf(done, sizeof done, "%" PRIu64, at.done);
     (void)snprintf(total, sizeof total, "%" PRIu64, at.total);

@@ -38,7 +38,7 @@ static void put_time(struct fc_buf *out, uint64_t time_ms)
 {
     char text[FC_DATE_TEXT_BYTES];
     if (time_ms > 0)
-        fc_markup(out, NULL, "<lastmod>%s</lastmod>", fc_date_text(time_ms, text));
+        fc_markup(out, nullptr, "<lastmod>%s</lastmod>", fc_date_text(time_ms, text));
 }
 
 /* The length in bits of the hash prefix that partitions a feed into lists. */
@@ -64,10 +64,10 @@ static enum fc_err put_feed_sitemaps(void *ctx, const struct fc_feed *feed)
             return FC_E_BOUND;
         sitemap->count++;
         snprintf(name, sizeof name, "%s-%u-%u", id, bits, (unsigned)part);
-        fc_markup(&sitemap->body, NULL, "<sitemap><loc>%s/sitemaps/%s.xml</loc>",
+        fc_markup(&sitemap->body, nullptr, "<sitemap><loc>%s/sitemaps/%s.xml</loc>",
                   sitemap->catalogue, name);
         put_time(&sitemap->body, feed->time_ms);
-        fc_markup(&sitemap->body, NULL, "</sitemap>\n");
+        fc_markup(&sitemap->body, nullptr, "</sitemap>\n");
     }
     return FC_OK;
 }
@@ -89,11 +89,11 @@ static void get_index(struct fc_http_call *call)
     struct fc_replica *replica = fc_http_replica(call);
     if (!replica)
         return;
-    fc_markup(&sitemap.body, NULL,
+    fc_markup(&sitemap.body, nullptr,
               BEGIN("sitemapindex") "<sitemap><loc>%s/sitemaps/pages.xml</loc></sitemap>\n",
               sitemap.catalogue);
     enum fc_err err = fc_replica_feeds(replica, put_feed_sitemaps, &sitemap);
-    fc_markup(&sitemap.body, NULL, "</sitemapindex>\n");
+    fc_markup(&sitemap.body, nullptr, "</sitemapindex>\n");
     if (err == FC_OK || err == FC_E_BOUND) {
         reply(call, &sitemap.body);
     } else {
@@ -108,13 +108,13 @@ static void get_pages(struct fc_http_call *call)
 {
     static const char *const paths[] = {"/", "/participants", "/federation", "/help"};
     char base[FC_HTTP_BASE_BYTES];
-    struct fc_buf body = {0};
-    fc_markup(&body, NULL, BEGIN("urlset"));
+    struct fc_buf body = {};
+    fc_markup(&body, nullptr, BEGIN("urlset"));
     for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
-        fc_markup(&body, NULL, "<url><loc>%s%s</loc></url>\n", fc_page_catalogue_url(call, base),
+        fc_markup(&body, nullptr, "<url><loc>%s%s</loc></url>\n", fc_page_catalogue_url(call, base),
                   paths[i]);
     }
-    fc_markup(&body, NULL, "</urlset>\n");
+    fc_markup(&body, nullptr, "</urlset>\n");
     reply(call, &body);
 }
 
@@ -134,11 +134,11 @@ static enum fc_err put_entry(void *ctx, const struct fc_entry *entry)
     if (sitemap->count == ADDRESSES_MAX)
         return FC_E_BOUND;
     sitemap->count++;
-    fc_markup(&sitemap->body, NULL, "<url><loc>%s%s</loc>", sitemap->catalogue,
+    fc_markup(&sitemap->body, nullptr, "<url><loc>%s%s</loc>", sitemap->catalogue,
               fc_api_page_path(&sitemap->participant, &entry->key_hash, path));
     put_time(&sitemap->body, fc_entry_times_changed_ms(&sitemap->times, sitemap->replica,
                                                        &sitemap->participant, entry->version));
-    fc_markup(&sitemap->body, NULL, "</url>\n");
+    fc_markup(&sitemap->body, nullptr, "</url>\n");
     return FC_OK;
 }
 
@@ -185,11 +185,11 @@ static void get_entries(struct fc_http_call *call)
     if (sitemap.part > 0)
         fc_put_be32(after.b, (sitemap.part << (32 - sitemap.bits)) - 1);
 
-    fc_markup(&sitemap.body, NULL, BEGIN("urlset") "<url><loc>%s/participants/%s</loc></url>\n",
+    fc_markup(&sitemap.body, nullptr, BEGIN("urlset") "<url><loc>%s/participants/%s</loc></url>\n",
               sitemap.catalogue, fc_hex_of(&sitemap.participant));
     enum fc_err err = fc_replica_entries(sitemap.replica, &sitemap.participant,
-                                         sitemap.part > 0 ? &after : NULL, put_entry, &sitemap);
-    fc_markup(&sitemap.body, NULL, "</urlset>\n");
+                                         sitemap.part > 0 ? &after : nullptr, put_entry, &sitemap);
+    fc_markup(&sitemap.body, nullptr, "</urlset>\n");
     if (err == FC_OK || err == FC_E_BOUND || err == FC_E_MISSING) {
         reply(call, &sitemap.body);
     } else {
@@ -201,8 +201,8 @@ static void get_entries(struct fc_http_call *call)
 static void get_robots(struct fc_http_call *call)
 {
     char base[FC_HTTP_BASE_BYTES];
-    struct fc_buf body = {0};
-    fc_markup(&body, NULL, "User-agent: *\nDisallow:\n\nSitemap: %s/sitemap.xml\n",
+    struct fc_buf body = {};
+    fc_markup(&body, nullptr, "User-agent: *\nDisallow:\n\nSitemap: %s/sitemap.xml\n",
               fc_page_catalogue_url(call, base));
     fc_http_reply(call, 200, "text/plain; charset=utf-8", &body);
 }

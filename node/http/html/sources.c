@@ -36,7 +36,7 @@ static void put_time(struct fc_html_page *page, const char *label_key, uint64_t 
 
 void fc_page_sources(struct fc_http_call *call)
 {
-    struct fc_source *list = NULL;
+    struct fc_source *list = nullptr;
     size_t count = 0;
     struct fc_html_page page;
     enum fc_err err = fc_api_source_list(call, &list, &count);
@@ -54,7 +54,7 @@ void fc_page_sources(struct fc_http_call *call)
                   "<li><a href=\"%s/sources/%s\"><bdi>%s</bdi></a>, %s</li>\n", page.root,
                   list[i].name, list[i].name, fc_word(page.words, state_message_key(&list[i])));
     if (count > 0)
-        fc_markup(&page.main, NULL, "</ul>\n");
+        fc_markup(&page.main, nullptr, "</ul>\n");
     free(list);
     fc_page_reply(&page, 200);
 }
@@ -86,7 +86,7 @@ static void put_facts(struct fc_html_page *page, const struct fc_source *source)
      * counts these whatever the reason. `kept` counts only those that were spared because
      * suspiciously many had vanished. */
     put_count(page, "source.kept", counts->missing > 0 ? counts->missing : counts->kept);
-    fc_markup(&page->main, NULL, "</dl>\n");
+    fc_markup(&page->main, nullptr, "</dl>\n");
 }
 
 /* Lists problems from a harvest report. `location_member` names the JSON member that says where
@@ -106,11 +106,11 @@ static void put_problems(struct fc_html_page *page, const char *title,
         char number[32] = "";
         if (fc_json_get_uint(problem, "line", &line) == FC_OK)
             snprintf(number, sizeof number, ":%" PRIu64, line);
-        fc_markup(&page->main, NULL,
+        fc_markup(&page->main, nullptr,
                   "<li><bdi dir=\"ltr\">%s%s</bdi>%s <span lang=\"en\">%s</span></li>\n",
                   location ? location : "", number, location ? ":" : "", error ? error : "");
     }
-    fc_markup(&page->main, NULL, "</ul>\n");
+    fc_markup(&page->main, nullptr, "</ul>\n");
 }
 
 /* Lists the entries that have vanished from the source but were not deleted here, and says why. */
@@ -124,16 +124,16 @@ static void put_missing(struct fc_html_page *page, const struct fc_json_value *h
               "<h2>{source.kept}</h2>\n<p lang=\"en\">%s</p>\n<ul class=\"lines\">\n", reason);
     for (size_t i = 0; i < fc_json_count(keys); i++) {
         const char *key = fc_json_as_text(fc_json_at(keys, i));
-        fc_markup(&page->main, NULL, "<li><bdi dir=\"ltr\">%s</bdi></li>\n", key ? key : "");
+        fc_markup(&page->main, nullptr, "<li><bdi dir=\"ltr\">%s</bdi></li>\n", key ? key : "");
     }
-    fc_markup(&page->main, NULL, "</ul>\n");
+    fc_markup(&page->main, nullptr, "</ul>\n");
 }
 
 /* Appends the problems of the latest harvest: the entries that were left out, the problems with
  * single values, and the entries that have vanished. */
 static void put_report(struct fc_html_page *page, const struct fc_source *source)
 {
-    struct fc_json_value *report = NULL;
+    struct fc_json_value *report = nullptr;
     if (fc_source_load_report(fc_http_home(page->call), source->name, &report) == FC_OK) {
         const struct fc_json_value *last = fc_json_at(fc_json_get(report, "harvests"), 0);
         const struct fc_json_value *failed = fc_json_get(last, "failed");
@@ -163,7 +163,7 @@ void fc_page_source(struct fc_http_call *call)
         return;
 
     fc_page_begin(call, &page);
-    fc_markup(&page.path, NULL, "/sources/%s", source.name);
+    fc_markup(&page.path, nullptr, "/sources/%s", source.name);
     fc_buf_text(&page.title, source.name);
     char url_buf[FC_SOURCE_URL_BYTES_MAX + 1];
     const char *url = fc_source_display_url(source.catalogue, url_buf);
@@ -173,7 +173,7 @@ void fc_page_source(struct fc_http_call *call)
               "<p class=\"lead\">%s · <a href=\"%s\" rel=\"nofollow\"><bdi>%s</bdi></a></p>\n",
               page.root, source.name, fc_word(page.words, state_message_key(&source)), url, url);
     if (source.text[0])
-        fc_markup(&page.main, NULL, "<p lang=\"en\">%s</p>\n", source.text);
+        fc_markup(&page.main, nullptr, "<p lang=\"en\">%s</p>\n", source.text);
     put_facts(&page, &source);
     put_report(&page, &source);
     fc_page_source_violations(&page, replica, &source);

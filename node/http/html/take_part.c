@@ -16,7 +16,7 @@ static void put_hosted(struct fc_html_page *page, const struct fc_config_sign_in
                   page->root);
     else
         fc_markup(&page->main, page->words, "<p>{part.hosted.ask}</p>\n");
-    fc_markup(&page->main, NULL, "</section>\n");
+    fc_markup(&page->main, nullptr, "</section>\n");
 }
 
 static void put_own_node(struct fc_html_page *page, const struct fc_hash *federation)
@@ -41,7 +41,7 @@ static void put_publishing(struct fc_html_page *page, const struct fc_config_sig
     if (config->offers)
         fc_markup(&page->main, page->words,
                   "<p><a href=\"%s/account/offers\">{part.publish.browser}</a></p>\n", page->root);
-    fc_markup(&page->main, NULL, "</section>\n");
+    fc_markup(&page->main, nullptr, "</section>\n");
 }
 
 void fc_page_take_part(struct fc_http_call *call)

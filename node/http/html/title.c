@@ -24,7 +24,7 @@ const char *fc_title_restricted(const struct fc_words *words, struct fc_span key
                                            [FC_RESTRICTED_GROUP] = "restricted.group",
                                            [FC_RESTRICTED_READING_KEY] = "restricted.reading_key"};
     const char *message = messages[fc_restricted_kind(key)];
-    return message ? fc_word(words, message) : NULL;
+    return message ? fc_word(words, message) : nullptr;
 }
 
 void fc_title_put(struct fc_buf *out, const struct fc_words *words, const struct fc_title *title)

@@ -8,12 +8,12 @@
 void fc_html_updated(const struct fc_value_writer *writer, const char *date)
 {
     const char *message = fc_word(writer->words, "card.modified");
-    const char *placeholder = message ? strstr(message, "{date}") : NULL;
-    struct fc_buf day = {0};
+    const char *placeholder = message ? strstr(message, "{date}") : nullptr;
+    struct fc_buf day = {};
     if (!placeholder)
         return;
     fc_locale_append_date(writer->words, writer->languages, fc_span_str(date), &day);
-    fc_markup(writer->out, NULL, "%.*s%.*s%s", (int)(placeholder - message), message,
+    fc_markup(writer->out, nullptr, "%.*s%.*s%s", (int)(placeholder - message), message,
               FC_SPAN_ARGS(day), placeholder + strlen("{date}"));
     fc_buf_finish(&day);
 }
@@ -21,7 +21,7 @@ void fc_html_updated(const struct fc_value_writer *writer, const char *date)
 void fc_html_size(const struct fc_value_writer *writer, uint64_t bytes)
 {
     static const char *const units[] = {"B", "kB", "MB", "GB", "TB", "PB", "EB"};
-    struct fc_buf number = {0};
+    struct fc_buf number = {};
     uint64_t scale = 1;
     size_t unit = 0;
     for (; bytes / scale >= 1000; unit++)
@@ -38,6 +38,6 @@ void fc_html_size(const struct fc_value_writer *writer, uint64_t bytes)
     else
         tenths = (bytes / (scale / 10) + 5) / 10 * 10;
     fc_locale_append_number(writer->words, (double)tenths / 10, &number);
-    fc_markup(writer->out, NULL, "%.*s\u00a0%s", FC_SPAN_ARGS(number), units[unit]);
+    fc_markup(writer->out, nullptr, "%.*s\u00a0%s", FC_SPAN_ARGS(number), units[unit]);
     fc_buf_finish(&number);
 }

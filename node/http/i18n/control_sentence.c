@@ -41,7 +41,7 @@ static const char *who_replaces(const struct fc_charter *charter)
 const char *fc_control_sentence(const struct fc_charter *charter, const struct fc_words *words,
                                 char out[FC_CONTROL_SENTENCE_BYTES])
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     if (charter->governor_count == 1) {
         append_message(charter, fc_word(words, "control.one_key"), &text);
     } else {

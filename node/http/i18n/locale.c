@@ -70,12 +70,12 @@ void fc_locale_append_duration(const struct fc_words *words, const char *text, s
     const char *unit = number + digits;
     const bool is_hours = unit[0] == 'H';
     const struct fc_json_value *units = fc_json_get(fc_words_locale_data(words), "durations");
-    const char *pattern = NULL; /* such as "# months" */
+    const char *pattern = nullptr; /* such as "# months" */
     if (digits > 0 && is_time == is_hours)
         pattern = fc_json_as_text(
-            fc_json_at(fc_json_get(units, unit), plural_form(strtoul(number, NULL, 10))));
+            fc_json_at(fc_json_get(units, unit), plural_form(strtoul(number, nullptr, 10))));
 
-    const char *placeholder = pattern ? strchr(pattern, '#') : NULL;
+    const char *placeholder = pattern ? strchr(pattern, '#') : nullptr;
     if (!placeholder) {
         fc_buf_text(out, pattern ? pattern : text);
         return;
@@ -198,7 +198,7 @@ static void put_money(const struct fc_words *words, const char *digits, const ch
                       struct fc_buf *out)
 {
     const struct fc_json_value *money = fc_json_get(fc_words_locale_data(words), "money");
-    const char *pattern = currency ? fc_json_get_text(money, "form") : NULL;
+    const char *pattern = currency ? fc_json_get_text(money, "form") : nullptr;
     bool is_euro = currency && strcmp(currency, "EUR") == 0;
     const char *symbol = is_euro ? fc_json_get_text(money, "euro") : currency;
     if (!pattern || !symbol) {

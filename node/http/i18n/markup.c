@@ -16,12 +16,12 @@ static inline const char *escape(struct fc_span rest, size_t *len)
         ['&'] = "&amp;", ['<'] = "&lt;", ['>'] = "&gt;", ['"'] = "&quot;", ['\''] = "&#39;"};
     const uint8_t *at = rest.data;
     if (at[0] < ' ')
-        return at[0] == '\n' || at[0] == '\t' ? NULL : "";
+        return at[0] == '\n' || at[0] == '\t' ? nullptr : "";
     if (at[0] <= '>')
         return entities[at[0]];
     *len = 3; /* the UTF-8 length of all characters dropped below */
     bool non_character = at[0] == 0xef && rest.len >= 3 && at[1] == 0xbf && at[2] >= 0xbe;
-    return non_character || fc_utf8_begins_bidi_control(rest) ? "" : NULL;
+    return non_character || fc_utf8_begins_bidi_control(rest) ? "" : nullptr;
 }
 
 void fc_markup_text(struct fc_buf *out, struct fc_span text)
@@ -68,7 +68,7 @@ void fc_markup(struct fc_buf *out, const struct fc_words *words, const char *for
 void fc_markup_language(struct fc_buf *out, const char *language)
 {
     if (language && language[0])
-        fc_markup(out, NULL, " lang=\"%s\"", language);
+        fc_markup(out, nullptr, " lang=\"%s\"", language);
 }
 
 struct fc_span fc_markup_excerpt(struct fc_span text, size_t bytes_max, bool *truncated)

@@ -52,14 +52,14 @@ static void register_locale_data(void *ctx, const char *name, struct fc_span byt
 
 static void register_files(void)
 {
-    fc_page_files(register_messages, NULL);
-    fc_page_files(register_locale_data, NULL);
+    fc_page_files(register_messages, nullptr);
+    fc_page_files(register_locale_data, nullptr);
 }
 
 const struct fc_words *fc_words_at(size_t index)
 {
     pthread_once(&once, register_files);
-    return index < catalogue_count ? &catalogues[index] : NULL;
+    return index < catalogue_count ? &catalogues[index] : nullptr;
 }
 
 const char *fc_words_language(const struct fc_words *words)
@@ -78,12 +78,12 @@ static const struct fc_words *find_catalogue(struct fc_span tag)
 {
     bool has_two_letter_code = tag.len == 2 || (tag.len > 2 && tag.data[2] == '-');
     if (!has_two_letter_code)
-        return NULL;
+        return nullptr;
     pthread_once(&once, register_files);
     for (size_t i = 0; i < catalogue_count; i++)
         if (strncasecmp(catalogues[i].language, (const char *)tag.data, 2) == 0)
             return &catalogues[i];
-    return NULL;
+    return nullptr;
 }
 
 /* Parses the next element of an Accept-Language header, and advances `*rest`. Returns its tag, and
@@ -93,7 +93,7 @@ static struct fc_span next_weighted_tag(const char **rest, unsigned *weight)
     const char *tag = *rest + strspn(*rest, " \t,");
     size_t len = strcspn(tag, " \t;,"), end = strcspn(tag, ",");
     const char *parameter = memmem(tag, end, "q=", 2);
-    double quality = parameter ? strtod(parameter + 2, NULL) : 1;
+    double quality = parameter ? strtod(parameter + 2, nullptr) : 1;
     if (quality >= 1)
         *weight = 1000;
     else if (quality > 0)
@@ -141,7 +141,7 @@ void fc_languages_read(struct fc_span requested, const char *accept_language,
 
 const struct fc_words *fc_words_choose(const char *languages)
 {
-    const struct fc_words *words = NULL;
+    const struct fc_words *words = nullptr;
     unsigned weight;
     while (!words && *languages)
         words = find_catalogue(next_weighted_tag(&languages, &weight));
@@ -159,5 +159,5 @@ const char *fc_word(const struct fc_words *words, const char *key)
     if (text)
         return text;
     const struct fc_words *english = find_catalogue(fc_span_str("en"));
-    return english ? look_up_message(english, key) : NULL;
+    return english ? look_up_message(english, key) : nullptr;
 }

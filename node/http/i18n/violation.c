@@ -15,30 +15,30 @@ static const struct remedy {
 } remedies[] = {
     {"min_count", "too_few", "count", "≥"},
     {"max_count", "too_many", "count", "≤"},
-    {"class", NULL, "class", NULL},
-    {"datatype", NULL, "datatype", NULL},
-    {"min_exclusive", NULL, "range", ">"},
-    {"min_inclusive", NULL, "range", "≥"},
-    {"max_exclusive", NULL, "range", "<"},
-    {"max_inclusive", NULL, "range", "≤"},
-    {"min_length", NULL, "length", "≥"},
-    {"max_length", NULL, "length", "≤"},
-    {"pattern", NULL, "pattern", NULL},
-    {"language_in", NULL, "language", NULL},
-    {"unique_lang", "too_many", "unique_lang", NULL},
-    {"equals", NULL, "range", "="},
-    {"disjoint", NULL, "range", "≠"},
-    {"less_than", NULL, "range", "<"},
-    {"less_than_or_equals", NULL, "range", "≤"},
-    {"closed", NULL, "closed", NULL},
-    {"has_value", "missing", "in", NULL},
-    {"in", NULL, "in", NULL},
+    {"class", nullptr, "class", nullptr},
+    {"datatype", nullptr, "datatype", nullptr},
+    {"min_exclusive", nullptr, "range", ">"},
+    {"min_inclusive", nullptr, "range", "≥"},
+    {"max_exclusive", nullptr, "range", "<"},
+    {"max_inclusive", nullptr, "range", "≤"},
+    {"min_length", nullptr, "length", "≥"},
+    {"max_length", nullptr, "length", "≤"},
+    {"pattern", nullptr, "pattern", nullptr},
+    {"language_in", nullptr, "language", nullptr},
+    {"unique_lang", "too_many", "unique_lang", nullptr},
+    {"equals", nullptr, "range", "="},
+    {"disjoint", nullptr, "range", "≠"},
+    {"less_than", nullptr, "range", "<"},
+    {"less_than_or_equals", nullptr, "range", "≤"},
+    {"closed", nullptr, "closed", nullptr},
+    {"has_value", "missing", "in", nullptr},
+    {"in", nullptr, "in", nullptr},
 };
 
 static const char *get_nonempty_text(const struct fc_json_value *violation, const char *member)
 {
     const char *text = fc_json_get_text(violation, member);
-    return text && text[0] ? text : NULL;
+    return text && text[0] ? text : nullptr;
 }
 
 /* Chooses the messages for a violation. `parameter` is the text from put_parameter. The fix "see"
@@ -85,7 +85,8 @@ static void put_message(const struct fc_words *words, const char *prefix, const 
     char key[64];
     snprintf(key, sizeof key, "%s.%s", prefix, name);
     const char *text = fc_word(words, key);
-    const char *open = text ? strchr(text, '{') : NULL, *close = open ? strchr(open, '}') : NULL;
+    const char *open = text ? strchr(text, '{') : nullptr,
+               *close = open ? strchr(open, '}') : nullptr;
     if (!close) {
         fc_buf_text(out, text ? text : key);
         return;
@@ -114,8 +115,8 @@ void fc_violation_words(const struct fc_words *words, const struct fc_json_value
                         struct fc_violation_words *out)
 {
     const char *value = get_nonempty_text(violation, "value");
-    struct fc_buf parameter_buf = {0};
-    *out = (struct fc_violation_words){0};
+    struct fc_buf parameter_buf = {};
+    *out = (struct fc_violation_words){};
     put_parameter(violation, &parameter_buf);
     const char *parameter = parameter_buf.failed ? "" : (const char *)parameter_buf.data;
     struct remedy remedy = remedy_of(violation, parameter);
@@ -123,9 +124,10 @@ void fc_violation_words(const struct fc_words *words, const struct fc_json_value
         remedy.problem = value ? "value" : "unmet";
 
     put_subject(violation, &out->subject);
-    put_message(words, "violation", remedy.problem, NULL, value, &out->problem);
+    put_message(words, "violation", remedy.problem, nullptr, value, &out->problem);
     put_message(words, "remedy", remedy.fix, remedy.comparison, parameter, &out->fix);
-    out->detail = strcmp(remedy.fix, "see") == 0 ? get_nonempty_text(violation, "expected") : NULL;
+    out->detail =
+        strcmp(remedy.fix, "see") == 0 ? get_nonempty_text(violation, "expected") : nullptr;
     fc_buf_finish(&parameter_buf);
 }
 

@@ -65,7 +65,7 @@ static bool has_identifier(const struct lookup *lookup, size_t identifier_index,
         return fc_hash_eq(&sha256, &lookup->sha256[identifier_index]);
     }
     if (fc_span_eq(key, lookup->subject) ||
-        fc_document_index(content, &document, NULL, NULL) != FC_OK) {
+        fc_document_index(content, &document, nullptr, nullptr) != FC_OK) {
         return false;
     }
     bool same = document.subject && fc_span_eq(fc_span_str(document.subject), lookup->subject);

@@ -75,7 +75,7 @@ static enum fc_err report_if_exported(void *ctx, const struct fc_hash *participa
     const struct subject_search *search = ctx;
     if (!fc_dcat_http_shows(search->replica, participant, entry))
         return FC_OK;
-    struct fc_buf key = {0}; /* a copy, because the callback reads from the store */
+    struct fc_buf key = {}; /* a copy, because the callback reads from the store */
     fc_buf_append(&key, entry->key.data, entry->key.len);
     enum fc_err err = fc_buf_check(&key);
     if (err == FC_OK)
@@ -94,7 +94,7 @@ static enum fc_err find_by_subject(void *ctx, const char *iri, fc_dcat_entry_vis
         others->behind = true;
         return FC_OK;
     }
-    enum fc_err err = fc_asset_index_subject(others->replica, fc_span_str(iri), NULL,
+    enum fc_err err = fc_asset_index_subject(others->replica, fc_span_str(iri), nullptr,
                                              report_if_exported, &search);
     /* FC_E_BOUND means that the list was cut short; use what was found. */
     return err == FC_E_BOUND ? FC_OK : err;

@@ -21,7 +21,7 @@ enum { KEY_BYTES = 32 + 32, TIME_BYTES = 8 + 32, ARRIVAL_BYTES = 8 + 4 };
 void fc_dcat_position_write(const struct fc_dcat_position *position,
                             char text[FC_DCAT_POSITION_BYTES])
 {
-    uint8_t bytes[KEY_BYTES] = {0};
+    uint8_t bytes[KEY_BYTES] = {};
     size_t len = 0;
     switch (position->order) {
     case FC_DCAT_AT_START:
@@ -118,8 +118,8 @@ static enum fc_err visit_feed(void *ctx, const struct fc_feed *feed)
         return FC_OK;
     walker->current =
         (struct fc_dcat_position){.order = FC_DCAT_BY_KEY, .participant = feed->participant};
-    return fc_replica_entries(walker->replica, &feed->participant, order == 0 ? &at.key_hash : NULL,
-                              visit_entry, walker);
+    return fc_replica_entries(walker->replica, &feed->participant,
+                              order == 0 ? &at.key_hash : nullptr, visit_entry, walker);
 }
 
 /* Visits one of the entries that have the current activity's key. An activity is the changelog's
@@ -207,7 +207,7 @@ static enum fc_err walk_by_arrival(struct walker *walker)
 {
     const struct fc_dcat_position *at = &walker->walk->at;
     struct fc_query_document document;
-    struct fc_buf row_buf = {0};
+    struct fc_buf row_buf = {};
     bool resumed = at->order == FC_DCAT_BY_ARRIVAL;
     uint64_t from = resumed ? (uint64_t)at->document + 1 : 0;
     enum fc_err err = resumed && at->epoch != walker->matches.epoch ? FC_E_STALE : FC_OK;

@@ -31,7 +31,7 @@ enum fc_err fc_entry_count_query(struct fc_query *query, unsigned statuses)
 enum fc_err fc_entry_count(struct fc_replica *replica, unsigned statuses, uint64_t *count)
 {
     struct fc_query *query = malloc(sizeof *query);
-    struct fc_query_result *result = NULL;
+    struct fc_query_result *result = nullptr;
     *count = 0;
     enum fc_err err = query ? fc_entry_count_query(query, statuses) : FC_E_NOMEM;
     if (err == FC_OK)
@@ -81,7 +81,7 @@ static int compare_ids(const void *a, const void *b)
 enum fc_err fc_entry_count_whole(struct fc_replica *replica, unsigned statuses, uint64_t *count)
 {
     struct withheld withheld = {.replica = replica, .statuses = statuses};
-    enum fc_err err = fc_replica_feeds(replica, require_all_contents, NULL);
+    enum fc_err err = fc_replica_feeds(replica, require_all_contents, nullptr);
     if (err == FC_OK)
         err = fc_entry_count(replica, statuses, count);
     if (err == FC_OK)

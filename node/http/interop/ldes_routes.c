@@ -59,7 +59,7 @@ static void page_destroy(void *kept)
 
 static enum fc_err write_trig(struct fc_rdf *rdf, FILE *out)
 {
-    struct fc_rdf_turtle *trig = NULL;
+    struct fc_rdf_turtle *trig = nullptr;
     enum fc_err err = fc_rdf_trig_create(out, &trig);
     if (err == FC_OK)
         err = fc_rdf_turtle_add(trig, rdf);
@@ -71,8 +71,8 @@ static enum fc_err write_trig(struct fc_rdf *rdf, FILE *out)
 
 static void send_page(struct page *page)
 {
-    struct fc_buf body = {0};
-    char *text = NULL;
+    struct fc_buf body = {};
+    char *text = nullptr;
     size_t len = 0;
     FILE *out = open_memstream(&text, &len);
     enum fc_err err = out ? FC_OK : FC_E_NOMEM;
@@ -101,7 +101,7 @@ static void send_page(struct page *page)
  * towards the page's size. */
 static enum fc_err read_member_content(struct page *page, const struct fc_activity *activity)
 {
-    struct fc_buf entry_buf = {0};
+    struct fc_buf entry_buf = {};
     struct fc_entry current;
     enum fc_err err = fc_replica_entry(page->replica, &activity->participant, &activity->key_hash,
                                        &entry_buf, &current);
@@ -199,7 +199,7 @@ static enum fc_err add_child_links(struct page *page)
         err = fc_ldes_describe_retention(&page->stream, seconds);
     if (err != FC_OK)
         return err;
-    return fc_activity_ranges(page->replica, FC_ACTIVITY_VOLUME, NULL, add_child_link, page);
+    return fc_activity_ranges(page->replica, FC_ACTIVITY_VOLUME, nullptr, add_child_link, page);
 }
 
 /* -- ETags ------------------------------------------------------------------------------------- */
@@ -233,7 +233,8 @@ static bool reply_if_not_modified(struct page *page)
         err = fc_activity_ranges(page->replica, FC_ACTIVITY_PART, &page->range, add_range_to_etag,
                                  page);
     else
-        err = fc_activity_ranges(page->replica, FC_ACTIVITY_VOLUME, NULL, add_range_to_etag, page);
+        err =
+            fc_activity_ranges(page->replica, FC_ACTIVITY_VOLUME, nullptr, add_range_to_etag, page);
     if (err == FC_OK)
         err = fc_buf_check(&page->etag_input);
     if (err != FC_OK) {
@@ -254,13 +255,13 @@ static bool reply_if_not_modified(struct page *page)
 static struct page *page_create(struct fc_http_call *call, enum format format)
 {
     struct fc_replica *replica = fc_http_replica(call);
-    struct page *page = replica ? fc_http_keep_new(call, sizeof *page, page_destroy) : NULL;
+    struct page *page = replica ? fc_http_keep_new(call, sizeof *page, page_destroy) : nullptr;
     if (!page)
-        return NULL;
+        return nullptr;
     enum fc_err err = fc_rdf_create(&page->stream.rdf);
     if (err != FC_OK) {
-        fc_http_fail_err(call, err, NULL);
-        return NULL;
+        fc_http_fail_err(call, err, nullptr);
+        return nullptr;
     }
     page->call = call;
     page->replica = replica;
@@ -284,8 +285,8 @@ static void serve_page(struct page *page)
     if (reply_if_not_modified(page))
         return;
 
-    enum fc_err err = fc_ldes_describe_stream(&page->stream, charter ? charter->charter.name
-                                                                     : (struct fc_span){0});
+    enum fc_err err = fc_ldes_describe_stream(&page->stream,
+                                              charter ? charter->charter.name : (struct fc_span){});
     if (err == FC_OK && page->level != FC_ACTIVITY_PART)
         err = add_child_links(page);
     if (err != FC_OK)
@@ -322,7 +323,7 @@ static bool parse_page_name(struct fc_span name, uint64_t *from_ms, enum format 
     if (name.len >= sizeof text)
         return false;
     memcpy(text, name.data, name.len);
-    *from_ms = strtoull(text, NULL, 10);
+    *from_ms = strtoull(text, nullptr, 10);
     for (unsigned i = 0; i < sizeof extensions / sizeof extensions[0]; i++) {
         snprintf(canonical, sizeof canonical, "%" PRIu64 ".%s", *from_ms, extensions[i]);
         *format = (enum format)i;
@@ -353,7 +354,7 @@ static void serve_range(struct fc_http_call *call, enum fc_activity_level level)
     if (!page)
         return;
     if (level == FC_ACTIVITY_PART &&
-        !fc_http_query_uint(call, fc_paging_parameter(call, is_time, NULL), INT64_MAX,
+        !fc_http_query_uint(call, fc_paging_parameter(call, is_time, nullptr), INT64_MAX,
                             &page->after_us))
         return;
 
@@ -392,8 +393,8 @@ static void get_part(struct fc_http_call *call)
 static void redirect_to_root(struct fc_http_call *call)
 {
     const char *accept = fc_http_header(call, "Accept");
-    const char *json = accept ? strstr(accept, "json") : NULL;
-    const char *trig = accept ? strstr(accept, "trig") : NULL;
+    const char *json = accept ? strstr(accept, "json") : nullptr;
+    const char *trig = accept ? strstr(accept, "trig") : nullptr;
     bool prefers_json = json && (!trig || json < trig);
     fc_http_set(call, "Location", prefers_json ? "/ldes/feed.jsonld" : "/ldes/feed.trig");
     fc_http_set(call, "Vary", "Accept");

@@ -57,7 +57,7 @@ static void add_literal(struct triple_writer *writer, const char *predicate, con
 {
     if (writer->err == FC_OK)
         writer->err = fc_dcat_say_text(writer->rdf, writer->subject, predicate, fc_span_str(object),
-                                       datatype, NULL);
+                                       datatype, nullptr);
 }
 
 /* Writes a time such as "2026-03-01T12:00:00.000010Z". */
@@ -87,7 +87,7 @@ enum fc_err fc_ldes_describe_stream(struct fc_ldes_stream *stream, struct fc_spa
     if (!fc_hash_is_zero(&stream->federation))
         add_iri(&writer, FC_PROV "wasInfluencedBy", fc_dcat_origin(&stream->federation, origin));
     if (writer.err == FC_OK)
-        writer.err = fc_dcat_say_text(writer.rdf, self, FC_DCT "title", title, NULL, NULL);
+        writer.err = fc_dcat_say_text(writer.rdf, self, FC_DCT "title", title, nullptr, nullptr);
 
     /* ldes-client tries to fetch a shape that is not described here, and stops if that fails. */
     writer.subject = shape;
@@ -181,7 +181,7 @@ static enum fc_err copy_term(struct fc_ldes_stream *stream, const struct fc_rdf 
                              fc_rdf_id *out)
 {
     struct fc_rdf_term term = fc_rdf_term(from, id);
-    char *label = NULL;
+    char *label = nullptr;
     if (term.kind != FC_RDF_BLANK)
         return fc_rdf_intern(stream->rdf, &term, out);
     if (asprintf(&label, "m%ub%u", stream->member_count, id) < 0)
@@ -215,8 +215,8 @@ static enum fc_err copy_graph(struct fc_ldes_stream *stream, const struct fc_rdf
 static enum fc_err add_entry_graph(struct fc_ldes_stream *stream, const char *name, const char *key,
                                    const struct fc_dcat_entry *entry, bool *supported)
 {
-    struct fc_dcat_conformed repairs = {0};
-    struct fc_rdf *rdf = NULL;
+    struct fc_dcat_conformed repairs = {};
+    struct fc_rdf *rdf = nullptr;
     enum fc_err err = fc_rdf_create(&rdf);
     if (err == FC_OK)
         err = fc_dcat_entry_describe(rdf, entry, stream->contexts);

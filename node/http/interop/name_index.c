@@ -65,9 +65,9 @@ struct fc_name_index {
 enum fc_err fc_name_index_create(struct fc_name_index **out)
 {
     struct fc_name_index *index = calloc(1, sizeof *index);
-    *out = NULL;
+    *out = nullptr;
     enum fc_err err = index ? fc_entropy_fill(index->hash_key, sizeof index->hash_key) : FC_E_NOMEM;
-    if (err != FC_OK || pthread_mutex_init(&index->mutex, NULL) != 0) {
+    if (err != FC_OK || pthread_mutex_init(&index->mutex, nullptr) != 0) {
         free(index);
         return err != FC_OK ? err : FC_E_NOMEM;
     }
@@ -232,7 +232,7 @@ enum fc_err fc_name_index_update(struct fc_name_index *index, struct fc_replica 
         if (needs_rebuild)
             err = FC_E_AGAIN;
     }
-    index->replica = NULL;
+    index->replica = nullptr;
     pthread_mutex_unlock(&index->mutex);
     return err;
 }
@@ -284,7 +284,7 @@ enum fc_err fc_name_index_read_candidate(struct fc_replica *replica,
     memset(after.b, 0xff, sizeof after.b);
     fc_put_be64(after.b, candidate->key_prefix - 1);
     enum fc_err err = fc_replica_entries(replica, &candidate->participant,
-                                         candidate->key_prefix > 0 ? &after : NULL,
+                                         candidate->key_prefix > 0 ? &after : nullptr,
                                          visit_while_prefix_matches, &prefix_scan);
     return prefix_scan.finished || err == FC_E_MISSING ? FC_OK : err;
 }

@@ -73,7 +73,7 @@ static bool runs_before(const struct fc_scanner_task *a, const struct fc_scanner
 /* Returns the slot of the task to run next, or NULL if there is none. */
 static struct fc_scanner_task **next_task(struct fc_scanner *scanner)
 {
-    struct fc_scanner_task **best = NULL;
+    struct fc_scanner_task **best = nullptr;
     for (size_t i = 0; i < FC_SCANNER_TASKS_MAX; i++) {
         const struct fc_scanner_task *task = scanner->tasks[i];
         if (task && (!best || runs_before(task, *best)))
@@ -93,7 +93,7 @@ static enum fc_err run_slice(struct fc_scanner *scanner, struct fc_scanner_task 
         fc_reader_end(scanner->reader);
     }
     if (err == FC_E_AGAIN)
-        nanosleep(&(struct timespec){.tv_nsec = PAUSE_NS}, NULL);
+        nanosleep(&(struct timespec){.tv_nsec = PAUSE_NS}, nullptr);
     return err;
 }
 
@@ -115,16 +115,16 @@ static void *run_tasks(void *argument)
         enum fc_err err = run_slice(scanner, task);
 
         pthread_mutex_lock(&scanner->mutex);
-        scanner->running = NULL;
+        scanner->running = nullptr;
         task->err = err;
         if (err != FC_E_AGAIN) {
-            *slot = NULL;
+            *slot = nullptr;
             if (task->released)
                 task->destroy(task);
         }
     }
     pthread_mutex_unlock(&scanner->mutex);
-    return NULL;
+    return nullptr;
 }
 
 static bool ensure_thread_started(struct fc_scanner *scanner)
@@ -139,7 +139,7 @@ static bool ensure_thread_started(struct fc_scanner *scanner)
  * is neither. */
 static struct fc_scanner_task **claim_slot(struct fc_scanner *scanner)
 {
-    struct fc_scanner_task **released = NULL;
+    struct fc_scanner_task **released = nullptr;
     for (size_t i = 0; i < FC_SCANNER_TASKS_MAX; i++) {
         const struct fc_scanner_task *task = scanner->tasks[i];
         if (!task)
@@ -158,7 +158,7 @@ enum fc_err fc_scanner_add(struct fc_scanner *scanner, struct fc_scanner_task *t
         .step = task->step, .destroy = task->destroy, .scanner = scanner, .err = FC_E_AGAIN};
     pthread_mutex_lock(&scanner->mutex);
     bool started = ensure_thread_started(scanner);
-    struct fc_scanner_task **slot = started ? claim_slot(scanner) : NULL;
+    struct fc_scanner_task **slot = started ? claim_slot(scanner) : nullptr;
     if (slot) {
         *slot = task;
         pthread_cond_signal(&scanner->added);
@@ -193,13 +193,13 @@ enum fc_err fc_scanner_start(struct fc_scanner *scanner, fc_scanner_step *step, 
                              struct fc_scanner_task **task)
 {
     struct callback_task *callback = malloc(sizeof *callback);
-    *task = NULL;
+    *task = nullptr;
     if (!callback)
         return FC_E_NOMEM;
     *callback = (struct callback_task){
         {.step = step_callback_task, .destroy = destroy_callback_task}, step, ctx};
     enum fc_err err = fc_scanner_add(scanner, &callback->task);
-    *task = err == FC_OK ? &callback->task : NULL;
+    *task = err == FC_OK ? &callback->task : nullptr;
     return err;
 }
 

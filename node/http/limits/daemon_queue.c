@@ -33,11 +33,11 @@ struct fc_http_queue {
 enum fc_err fc_http_queue_create(void (*on_done)(void *requester), struct fc_http_queue **out)
 {
     struct fc_http_queue *queue = calloc(1, sizeof *queue);
-    *out = NULL;
+    *out = nullptr;
     if (!queue)
         return FC_E_NOMEM;
     queue->fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
-    if (queue->fd < 0 || pthread_mutex_init(&queue->mutex, NULL) != 0) {
+    if (queue->fd < 0 || pthread_mutex_init(&queue->mutex, nullptr) != 0) {
         if (queue->fd >= 0)
             close(queue->fd);
         free(queue);
@@ -72,7 +72,7 @@ enum fc_err fc_http_queue_put(struct fc_http_queue *queue, struct fc_buf *reques
                               uint64_t deadline_us, void *requester, struct fc_http_queued **out)
 {
     struct fc_http_queued *item = calloc(1, sizeof *item);
-    *out = NULL;
+    *out = nullptr;
     if (!item)
         return FC_E_NOMEM;
     item->deadline_us = deadline_us;
@@ -89,7 +89,7 @@ enum fc_err fc_http_queue_put(struct fc_http_queue *queue, struct fc_buf *reques
         err = FC_E_AGAIN;
     if (err == FC_OK) {
         item->request = *request;
-        *request = (struct fc_buf){0};
+        *request = (struct fc_buf){};
         *queue->tail = item;
         queue->tail = &item->next;
         queue->count++;
@@ -99,7 +99,7 @@ enum fc_err fc_http_queue_put(struct fc_http_queue *queue, struct fc_buf *reques
     pthread_mutex_unlock(&queue->mutex);
 
     if (err != FC_OK) {
-        *out = NULL;
+        *out = nullptr;
         free(item);
         return err;
     }
@@ -115,7 +115,7 @@ enum fc_err fc_http_queue_take(struct fc_http_queue *queue, struct fc_http_queue
     switch (item->stage) {
     case ANSWERED:
         *response = item->response;
-        item->response = (struct fc_buf){0};
+        item->response = (struct fc_buf){};
         break;
     case EXPIRED_IN_QUEUE:
         err = FC_E_AGAIN;
@@ -137,7 +137,7 @@ enum fc_err fc_http_queue_take(struct fc_http_queue *queue, struct fc_http_queue
 
 void fc_http_queue_drop(struct fc_http_queue *queue, struct fc_http_queued *item)
 {
-    struct fc_buf response = {0};
+    struct fc_buf response = {};
     (void)!fc_http_queue_take(queue, item, &response); /* the outcome is irrelevant */
     fc_buf_finish(&response);
 }
@@ -175,7 +175,7 @@ static bool serve_one(struct fc_http_queue *queue, void *ctx,
                       void (*handle_request)(void *ctx, struct fc_span request,
                                              struct fc_buf *response))
 {
-    struct fc_buf response = {0};
+    struct fc_buf response = {};
     pthread_mutex_lock(&queue->mutex);
     struct fc_http_queued *item = pop(queue);
     queue->current = item;
@@ -187,14 +187,14 @@ static bool serve_one(struct fc_http_queue *queue, void *ctx,
 
     handle_request(ctx, fc_buf_span(&item->request), &response);
 
-    void *requester = NULL;
+    void *requester = nullptr;
     pthread_mutex_lock(&queue->mutex);
-    queue->current = NULL;
+    queue->current = nullptr;
     /* If the request was abandoned meanwhile, `on_done` has been called already, and the response
      * is discarded. */
     if (item->stage == PROCESSING) {
         item->response = response;
-        response = (struct fc_buf){0};
+        response = (struct fc_buf){};
         requester = complete_item(item, ANSWERED);
     }
     unref_item(item);
@@ -226,7 +226,7 @@ bool fc_http_queue_serve(struct fc_http_queue *queue, unsigned max, void *ctx,
  * NULL if there is no such request. */
 static void *abandon_one(struct fc_http_queue *queue, uint64_t now_us, bool closing)
 {
-    void *requester = NULL;
+    void *requester = nullptr;
     pthread_mutex_lock(&queue->mutex);
     struct fc_http_queued *current = queue->current;
     if (queue->first && (closing || queue->first->deadline_us <= now_us)) {

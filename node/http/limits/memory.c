@@ -22,8 +22,8 @@ struct fc_memory {
 enum fc_err fc_memory_create(struct fc_memory **out)
 {
     struct fc_memory *memory = calloc(1, sizeof *memory);
-    *out = NULL;
-    if (!memory || pthread_mutex_init(&memory->mutex, NULL) != 0) {
+    *out = nullptr;
+    if (!memory || pthread_mutex_init(&memory->mutex, nullptr) != 0) {
         free(memory);
         return FC_E_NOMEM;
     }
@@ -143,6 +143,6 @@ void fc_memory_release(struct fc_memory *memory, struct fc_memory_claim *claim)
         free(account);
     }
     pthread_mutex_unlock(&memory->mutex);
-    claim->account = NULL;
-    claim->usage = (struct fc_memory_usage){0};
+    claim->account = nullptr;
+    claim->usage = (struct fc_memory_usage){};
 }

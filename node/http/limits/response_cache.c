@@ -32,7 +32,7 @@ enum fc_err fc_response_cache_create(struct fc_cache_budget *budget,
     *responses = calloc(1, sizeof **responses);
     if (!*responses)
         return FC_E_NOMEM;
-    pthread_mutex_init(&(*responses)->mutex, NULL); /* cannot fail */
+    pthread_mutex_init(&(*responses)->mutex, nullptr); /* cannot fail */
     fc_cache_init(&(*responses)->cache, &kind, budget);
     return FC_OK;
 }

@@ -25,7 +25,7 @@ struct fc_http_waiters {
 
 static void link_waiter(struct fc_http_waiters *waiters, struct fc_http_waiter *waiter)
 {
-    waiter->prev = NULL;
+    waiter->prev = nullptr;
     waiter->next = waiters->first;
     if (waiter->next)
         waiter->next->prev = waiter;
@@ -105,7 +105,7 @@ static bool evict_for(struct fc_http_waiters *waiters, const struct fc_http_wait
         !newcomer->anonymous && waiters->anonymous > FC_HTTP_WAITERS_MAX - FC_HTTP_WAITERS_RESERVED;
     /* A victim's caller must hold more places than this. */
     unsigned most_places = claims_reserved ? 0 : count_places(waiters, newcomer->caller) + 1;
-    struct fc_http_waiter *victim = NULL;
+    struct fc_http_waiter *victim = nullptr;
 
     /* The search can stop at a caller with half of the places: nobody has more. */
     for (struct fc_http_waiter *waiter = waiters->first; waiter && 2 * most_places < waiters->count;
@@ -119,7 +119,7 @@ static bool evict_for(struct fc_http_waiters *waiters, const struct fc_http_wait
     }
     if (victim)
         free_place(waiters, victim);
-    return victim != NULL;
+    return victim != nullptr;
 }
 
 /* Whether the waiter must be woken now. A different epoch means that the arrival log was restarted,
@@ -142,7 +142,7 @@ static bool is_any_due(const struct fc_http_waiters *waiters, uint64_t now_us)
 /* Moves the waiters that are due to a separate list. */
 static struct fc_http_waiter *take_due(struct fc_http_waiters *waiters, uint64_t now_us)
 {
-    struct fc_http_waiter *due = NULL;
+    struct fc_http_waiter *due = nullptr;
     for (struct fc_http_waiter *waiter = waiters->first, *next; waiter; waiter = next) {
         next = waiter->next;
         if (is_due(waiters, waiter, now_us)) {
@@ -193,7 +193,7 @@ static void *run_wakeup_thread(void *arg)
             pthread_cond_timedwait(&waiters->changed, &waiters->mutex, &deadline);
     }
     pthread_mutex_unlock(&waiters->mutex);
-    return NULL;
+    return nullptr;
 }
 
 enum fc_err fc_http_waiters_create(const struct fc_http_waiters_setup *setup,
@@ -201,12 +201,13 @@ enum fc_err fc_http_waiters_create(const struct fc_http_waiters_setup *setup,
 {
     struct fc_http_waiters *waiters = calloc(1, sizeof *waiters);
     pthread_condattr_t attributes;
-    *out = NULL;
+    *out = nullptr;
     if (!waiters)
         return FC_E_NOMEM;
     waiters->setup = *setup;
     waiters->mark = setup->mark;
-    int failed = pthread_mutex_init(&waiters->mutex, NULL) || pthread_condattr_init(&attributes) ||
+    int failed = pthread_mutex_init(&waiters->mutex, nullptr) ||
+                 pthread_condattr_init(&attributes) ||
                  pthread_condattr_setclock(&attributes, CLOCK_MONOTONIC) ||
                  pthread_cond_init(&waiters->changed, &attributes);
     assert(!failed);

@@ -27,7 +27,7 @@ static void write_property(struct fc_json *json, const struct fc_mcp_argument *a
     if (argument->choices) {
         fc_json_array(json, "enum");
         for (const char *const *choice = argument->choices; *choice; choice++)
-            fc_json_text(json, NULL, *choice);
+            fc_json_text(json, nullptr, *choice);
         fc_json_end(json);
     }
     fc_json_end(json);
@@ -45,7 +45,7 @@ void fc_mcp_arguments_schema(struct fc_json *json, const char *key,
     fc_json_array(json, "required");
     for (const struct fc_mcp_argument *argument = table; argument->name; argument++)
         if (argument->required)
-            fc_json_text(json, NULL, argument->name);
+            fc_json_text(json, nullptr, argument->name);
     fc_json_end(json);
     fc_json_bool(json, "additionalProperties", false);
     fc_json_end(json);
@@ -83,7 +83,7 @@ static bool is_valid(const struct fc_mcp_argument *argument, const struct fc_jso
             return text && fc_is_one_of(text, argument->choices);
         /* A forwarded argument may be any scalar, since it is converted to text. One that the tool
          * reads itself must be a string. */
-        return argument->parameter ? text != NULL : fc_json_kind(value) == FC_JSON_TEXT;
+        return argument->parameter ? text != nullptr : fc_json_kind(value) == FC_JSON_TEXT;
     case FC_MCP_ARG_TEXTS:
         for (size_t i = 0; i < fc_json_count(value); i++)
             if (!scalar_text(fc_json_at(value, i), number))
@@ -92,7 +92,7 @@ static bool is_valid(const struct fc_mcp_argument *argument, const struct fc_jso
     case FC_MCP_ARG_COUNT:
         if (!text || text[strspn(text, "0123456789")] != '\0')
             return false;
-        count = strtoul(text, NULL, 10);
+        count = strtoul(text, nullptr, 10);
         return count >= 1 && count <= argument->maximum;
     case FC_MCP_ARG_FLAG:
         return text && fc_http_parse_bool(fc_span_str(text), &flag);
@@ -139,8 +139,8 @@ bool fc_mcp_arguments_check(const struct fc_mcp_argument *table, const struct fc
                             struct fc_buf *error)
 {
     const struct fc_json_value *value;
-    void *cursor = NULL;
-    const char *name = given ? fc_json_next(given, &cursor, &value) : NULL;
+    void *cursor = nullptr;
+    const char *name = given ? fc_json_next(given, &cursor, &value) : nullptr;
     for (; name; name = fc_json_next(given, &cursor, &value)) {
         if (!has_argument(table, name)) {
             refuse_name(table, name, error);

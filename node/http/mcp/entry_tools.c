@@ -48,7 +48,7 @@ static bool choose_participant(struct fc_mcp_run *run, struct entry_ref *entry)
     if (fc_json_count(entries) > 1) {
         fc_json_array(run->result.json, "other_participants");
         for (size_t i = 1; i < fc_json_count(entries); i++)
-            fc_json_text(run->result.json, NULL,
+            fc_json_text(run->result.json, nullptr,
                          fc_json_get_text(fc_json_at(entries, i), "participant"));
         fc_json_end(run->result.json);
     }
@@ -94,7 +94,7 @@ static struct fc_json_value *fetch_meta(struct fc_mcp_run *run, const struct ent
 static void write_url(struct fc_mcp_run *run, const char *name, const char *path, const char *key)
 {
     char base[FC_HTTP_BASE_BYTES];
-    struct fc_buf url = {0};
+    struct fc_buf url = {};
     fc_buf_text(&url, fc_http_base(run->call, base));
     fc_buf_text(&url, path);
     if (key) {
@@ -210,12 +210,12 @@ static void get_entry(struct fc_mcp_run *run)
     run->result.languages[1] = fc_json_get_text(description, "language");
     if (!fc_mcp_run_text(run, "files_cursor")) {
         fc_mcp_result_copy(&run->result, entry_fields, meta);
-        write_url(run, "url", fc_api_page_path(&entry.participant, &entry.key_hash, page), NULL);
+        write_url(run, "url", fc_api_page_path(&entry.participant, &entry.key_hash, page), nullptr);
     }
     /* Only an entry with a description can have files. */
     if (fc_json_kind(description) == FC_JSON_OBJECT)
         write_files(run, &entry);
-    run->result.languages[1] = NULL; /* it points into `meta` */
+    run->result.languages[1] = nullptr; /* it points into `meta` */
     fc_json_free(meta);
 }
 
@@ -227,7 +227,7 @@ const struct fc_mcp_tool fc_mcp_get_entry = {
     "data itself: fetch a file's `url`, or give it to the user. A service's addresses are in "
     "`description.endpoints`.",
     entry_arguments,
-    (const struct fc_mcp_field *const[]){identity_fields, entry_fields, file_list_fields, NULL},
+    (const struct fc_mcp_field *const[]){identity_fields, entry_fields, file_list_fields, nullptr},
     get_entry};
 
 /* -- get_proof --------------------------------------------------------------------------------- */
@@ -265,7 +265,7 @@ static void write_proof(struct fc_mcp_run *run, const struct entry_ref *entry, s
     struct fc_json *json = run->result.json;
     struct fc_replica *replica = fc_http_replica_if_readable(run->call); /* the proof's snapshot */
     struct fc_hash federation = fc_replica_federation(replica);
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     struct fc_feed feed;
     if (fc_replica_feed(replica, &entry->participant, &feed) == FC_OK) {
         fc_json_text(json, "feed_version", fc_version_text(feed.version, version));
@@ -296,7 +296,7 @@ static void get_proof(struct fc_mcp_run *run)
 {
     char path[FC_API_ENTRY_PATH_BYTES];
     struct fc_http_subrequest request = {.path = path};
-    struct fc_buf proof = {0};
+    struct fc_buf proof = {};
     struct entry_ref entry;
     if (!resolve_entry(run, &entry)) {
         if (run->status == 200) /* the look-up worked, but found no entry */
@@ -316,9 +316,9 @@ static void get_proof(struct fc_mcp_run *run)
     }
 
     if (fc_mcp_run_fetch(run, &request, &proof)) {
-        fc_json_bool(run->result.json, "present", meta != NULL);
+        fc_json_bool(run->result.json, "present", meta != nullptr);
         fc_mcp_result_copy(&run->result, proved_entry_fields, meta);
-        write_url(run, "proof_url", path, meta ? NULL : entry.key);
+        write_url(run, "proof_url", path, meta ? nullptr : entry.key);
         write_proof(run, &entry, fc_buf_span(&proof));
     } else if (run->status == 404) {
         fc_buf_text(&run->error, " Pass the \"participant\" of a search hit.");
@@ -335,5 +335,6 @@ const struct fc_mcp_tool fc_mcp_get_proof = {
     "the user wants evidence of who published something; it does not show that the entry's claims "
     "are true. Give the user `proof_url` and the `verify` command rather than the Base64 text.",
     proof_arguments,
-    (const struct fc_mcp_field *const[]){identity_fields, proved_entry_fields, proof_fields, NULL},
+    (const struct fc_mcp_field *const[]){identity_fields, proved_entry_fields, proof_fields,
+                                         nullptr},
     get_proof};

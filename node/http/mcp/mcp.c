@@ -56,15 +56,15 @@ static void write_error(struct fc_json *json, enum fc_mcp_error code, const char
 
 static void write_transport_error(struct fc_json *json, const char *detail)
 {
-    write_envelope(json, NULL);
+    write_envelope(json, nullptr);
     write_error(json, FC_MCP_TRANSPORT, detail);
 }
 
 static void refuse(struct fc_http_call *call, enum fc_mcp_error code, const char *message)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
-    write_envelope(json, NULL);
+    fc_json_object(json, nullptr);
+    write_envelope(json, nullptr);
     write_error(json, code, message);
     fc_json_end(json);
     fc_http_reply_json(call, 400, json);
@@ -150,7 +150,7 @@ static const struct fc_mcp_tool *find_tool(const char *name)
     for (size_t i = 0; name && i < TOOL_COUNT; i++)
         if (strcmp(name, tools[i]->name) == 0)
             return tools[i];
-    return NULL;
+    return nullptr;
 }
 
 static void call_tool(struct fc_json *json, struct fc_http_call *call,
@@ -159,7 +159,7 @@ static void call_tool(struct fc_json *json, struct fc_http_call *call,
     const struct fc_mcp_tool *tool = find_tool(fc_json_get_text(params, "name"));
     const struct fc_json_value *arguments = fc_json_get(params, "arguments");
     if (fc_json_kind(arguments) == FC_JSON_NULL)
-        arguments = NULL;
+        arguments = nullptr;
 
     if (!tool) {
         write_error(json, FC_MCP_PARAMS,
@@ -200,7 +200,7 @@ static unsigned respond(struct fc_json *json, struct fc_http_call *call,
     const char *method = fc_json_get_text(message, "method");
     const struct fc_json_value *params = fc_json_get(message, "params");
     unsigned status = 200;
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     write_envelope(json, fc_json_get(message, "id"));
 
     if (classify(message) == MESSAGE_INVALID) {
@@ -254,7 +254,7 @@ static void answer_batch(struct fc_http_call *call, const struct fc_json_value *
     }
 
     struct fc_json *json = fc_json_create();
-    fc_json_array(json, NULL);
+    fc_json_array(json, nullptr);
     for (size_t i = 0; i < count; i++) {
         if (classify(fc_json_at(batch, i)) != MESSAGE_ONE_WAY) {
             (void)respond(json, call, fc_json_at(batch, i), false);
@@ -296,7 +296,7 @@ static void refuse_revision(struct fc_http_call *call, const struct fc_json_valu
                             const struct fc_mcp_revision *revision)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     write_envelope(json, fc_json_get(body, "id"));
     fc_json_object(json, "error");
     write_integer(json, "code", revision->error);
@@ -328,8 +328,8 @@ static void answer_body(struct fc_http_call *call, const struct fc_json_value *b
 static void post_mcp(struct fc_http_call *call)
 {
     char text[256];
-    struct fc_json_value *body = NULL;
-    struct fc_error error = {0};
+    struct fc_json_value *body = nullptr;
+    struct fc_error error = {};
     fc_http_set(call, "Cache-Control", "no-store");
     if (!check_access(call))
         return;

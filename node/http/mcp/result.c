@@ -82,7 +82,7 @@ enum fc_err fc_mcp_result_finish(struct fc_mcp_result *result, struct fc_buf *ou
     if (result->truncations.len > 0) {
         fc_json_array(result->json, "truncated");
         for (size_t at = 0; at < result->truncations.len; at += strlen(cuts + at) + 1)
-            fc_json_text(result->json, NULL, cuts + at);
+            fc_json_text(result->json, nullptr, cuts + at);
         fc_json_end(result->json);
     }
     fc_json_end(result->json);
@@ -110,7 +110,7 @@ static void copy_value(struct target to, const struct fc_json_value *value);
  * fc_mcp_result_finish checks. */
 static void write_joined(struct target to, struct fc_span first, const char *second)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     fc_buf_put(&text, first);
     fc_buf_text(&text, second);
     fc_json_span(to.result->json, to.key, fc_buf_span(&text));
@@ -143,7 +143,7 @@ static bool same_language(const char *a, const char *b)
 /* Returns the language of an item of the form {"text": ..., "language": ...}, or else NULL. */
 static const char *language_of(const struct fc_json_value *item)
 {
-    return fc_json_get(item, "text") ? fc_json_get_text(item, "language") : NULL;
+    return fc_json_get(item, "text") ? fc_json_get_text(item, "language") : nullptr;
 }
 
 /* Chooses the translation to keep from a list of texts: a preferred language if the list has one,
@@ -151,7 +151,7 @@ static const char *language_of(const struct fc_json_value *item)
 static const char *choose_language(const struct fc_mcp_result *result,
                                    const struct fc_json_value *list)
 {
-    const char *first = NULL;
+    const char *first = nullptr;
     for (size_t k = 0; k < 2; k++) {
         for (size_t i = 0; i < fc_json_count(list); i++) {
             const char *language = language_of(fc_json_at(list, i));
@@ -177,7 +177,7 @@ static const struct fc_json_value *name_of(const struct fc_json_value *item)
 static bool is_qualified_text(const struct fc_json_value *item)
 {
     const struct fc_json_value *value;
-    void *cursor = NULL;
+    void *cursor = nullptr;
     const char *name;
     if (!fc_json_get(item, "text"))
         return false;
@@ -213,7 +213,7 @@ static void copy_list(struct target to, const struct fc_json_value *list)
     const bool keeps_details = to.keeps_details;
     size_t count = 0;
     fc_json_array(to.result->json, to.key);
-    to.key = NULL;
+    to.key = nullptr;
     to.keeps_details = false;
     for (size_t i = 0; i < fc_json_count(list); i++) {
         const struct fc_json_value *item = fc_json_at(list, i);
@@ -268,7 +268,7 @@ static void copy_details(struct target to, const struct fc_json_value *list)
 static void copy_object(struct target to, const struct fc_json_value *object)
 {
     const struct fc_json_value *value;
-    void *cursor = NULL;
+    void *cursor = nullptr;
     fc_json_object(to.result->json, to.key);
     while ((to.key = fc_json_next(object, &cursor, &value))) {
         to.label = to.key;
@@ -340,13 +340,13 @@ static bool is_worth_copying(enum fc_mcp_field_type type, const struct fc_json_v
         return fc_json_kind(value) == FC_JSON_INT;
     if (type == FC_MCP_URLS)
         return fc_json_count(value) > 1;
-    return value != NULL;
+    return value != nullptr;
 }
 
 static void write_worded(struct fc_mcp_result *result, const struct fc_mcp_field *field,
                          const struct fc_json_value *response)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     field->word(field->source ? find_source(field, response) : response, &text);
     if (text.len > 0)
         fc_json_span(result->json, field->name, fc_buf_span(&text));
@@ -375,7 +375,7 @@ static void copy_fields(struct fc_mcp_result *result, const struct fc_mcp_field 
         } else if (field->type == FC_MCP_OBJECT_LIST) {
             fc_json_array(result->json, field->name);
             for (size_t i = 0; i < fc_json_count(value); i++) {
-                fc_json_object(result->json, NULL);
+                fc_json_object(result->json, nullptr);
                 copy_fields(result, field->items, fc_json_at(value, i), MCP_ITEM_TEXT_BYTES_MAX);
                 fc_json_end(result->json);
             }

@@ -11,7 +11,7 @@ static const char stateless_revision[] = "2026-07-28";
 
 /* The newest first. */
 static const char *const negotiated_revisions[] = {"2025-11-25", "2025-06-18", "2025-03-26",
-                                                   "2024-11-05", NULL};
+                                                   "2024-11-05", nullptr};
 
 const char *fc_mcp_revision_negotiate(const char *wanted)
 {
@@ -21,9 +21,9 @@ const char *fc_mcp_revision_negotiate(const char *wanted)
 void fc_mcp_revision_list(struct fc_json *json, const char *key)
 {
     fc_json_array(json, key);
-    fc_json_text(json, NULL, stateless_revision);
+    fc_json_text(json, nullptr, stateless_revision);
     for (const char *const *revision = negotiated_revisions; *revision; revision++)
-        fc_json_text(json, NULL, *revision);
+        fc_json_text(json, nullptr, *revision);
     fc_json_end(json);
 }
 
@@ -37,7 +37,7 @@ static bool is_name_in_header(const char *header, const char *name)
 {
     if (!header || !name)
         return false;
-    struct fc_buf encoded = {0};
+    struct fc_buf encoded = {};
     fc_buf_text(&encoded, "=?base64?");
     fc_base64_encode(fc_span_str(name), &encoded);
     fc_buf_text(&encoded, "?=");

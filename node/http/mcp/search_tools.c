@@ -41,9 +41,9 @@ enum { MCP_HITS_MAX = 50 };
 
 static const char *const orders[] = {"best",   "modified", "-modified", "newest",
                                      "oldest", "name",     "-name",     "price",
-                                     "-price", "monthly",  "-monthly",  NULL};
-static const char *const collapses[] = {"service", "provider", NULL};
-static const char *const facets[] = {FC_FACET_TABLE(FC_FACET_NAME) NULL};
+                                     "-price", "monthly",  "-monthly",  nullptr};
+static const char *const collapses[] = {"service", "provider", nullptr};
+static const char *const facets[] = {FC_FACET_TABLE(FC_FACET_NAME) nullptr};
 
 static const struct fc_mcp_argument search_arguments[] = {
     {.name = "query",
@@ -242,7 +242,7 @@ const struct fc_mcp_tool fc_mcp_search = {
     "list_facet_values shows the values that a filter has. Hits have no download links: pass a "
     "hit's `key` and `participant` to get_entry for its files and full description.",
     search_arguments,
-    (const struct fc_mcp_field *const[]){count_fields, search_fields, NULL},
+    (const struct fc_mcp_field *const[]){count_fields, search_fields, nullptr},
     search};
 
 static const struct fc_mcp_argument facet_arguments[] = {
@@ -311,5 +311,5 @@ const struct fc_mcp_tool fc_mcp_list_facet_values = {
     "the entries that are counted, as in the search tool, but a filter on the listed facet itself "
     "is ignored. An entry counts for each of its values.",
     facet_arguments,
-    (const struct fc_mcp_field *const[]){count_fields, facet_fields, NULL},
+    (const struct fc_mcp_field *const[]){count_fields, facet_fields, nullptr},
     list_facet_values};

@@ -6,7 +6,7 @@
 
 void fc_mcp_tool_describe(struct fc_json *json, const struct fc_mcp_tool *tool)
 {
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "name", tool->name);
     fc_json_text(json, "title", tool->title);
     fc_json_text(json, "description", tool->description);
@@ -27,7 +27,7 @@ void fc_mcp_tool_describe(struct fc_json *json, const struct fc_mcp_tool *tool)
 static void write_content(struct fc_json *json, struct fc_span text, bool is_error)
 {
     fc_json_array(json, "content");
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "type", "text");
     fc_json_span(json, "text", text);
     fc_json_end(json);
@@ -41,7 +41,7 @@ void fc_mcp_tool_call(struct fc_json *json, const struct fc_mcp_tool *tool,
                       struct fc_http_call *call, const struct fc_json_value *arguments)
 {
     char origin[FC_HTTP_BASE_BYTES];
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     struct fc_mcp_run run = {.call = call,
                              .tool = tool,
                              .arguments = arguments,
@@ -50,7 +50,7 @@ void fc_mcp_tool_call(struct fc_json *json, const struct fc_mcp_tool *tool,
     size_t len = strlen(fc_http_base(call, origin)) - strlen(fc_http_root(call));
     origin[len] = '\0';
 
-    fc_json_object(run.result.json, NULL);
+    fc_json_object(run.result.json, nullptr);
     if (fc_mcp_arguments_check(tool->arguments, arguments, &run.error))
         tool->run(&run);
 
@@ -67,19 +67,19 @@ void fc_mcp_tool_call(struct fc_json *json, const struct fc_mcp_tool *tool,
 const char *fc_mcp_run_text(const struct fc_mcp_run *run, const char *name)
 {
     const char *text = fc_json_get_text(run->arguments, name);
-    return text && text[0] ? text : NULL;
+    return text && text[0] ? text : nullptr;
 }
 
 bool fc_mcp_run_fetch(struct fc_mcp_run *run, struct fc_http_subrequest *request,
                       struct fc_buf *body)
 {
-    struct fc_json_value *problem = NULL;
+    struct fc_json_value *problem = nullptr;
     run->status = fc_http_subrequest_run(run->call, request, body);
     if (run->status == 200)
         return true;
 
-    const char *detail = NULL;
-    if (fc_json_parse(fc_buf_span(body), &problem, NULL) == FC_OK)
+    const char *detail = nullptr;
+    if (fc_json_parse(fc_buf_span(body), &problem, nullptr) == FC_OK)
         detail = fc_json_get_text(problem, "detail");
     fc_mcp_arguments_reword(run->tool->arguments, detail ? detail : "The request failed.",
                             &run->error);
@@ -92,10 +92,10 @@ bool fc_mcp_run_fetch(struct fc_mcp_run *run, struct fc_http_subrequest *request
 struct fc_json_value *fc_mcp_run_fetch_json(struct fc_mcp_run *run,
                                             struct fc_http_subrequest *request)
 {
-    struct fc_buf body = {0};
-    struct fc_json_value *response = NULL;
+    struct fc_buf body = {};
+    struct fc_json_value *response = nullptr;
     if (fc_mcp_run_fetch(run, request, &body) &&
-        fc_json_parse(fc_buf_span(&body), &response, NULL) != FC_OK)
+        fc_json_parse(fc_buf_span(&body), &response, nullptr) != FC_OK)
         fc_buf_text(&run->error, "The node cannot convert its response. Use its /v1 API instead.");
     fc_buf_finish(&body);
     return response;

@@ -37,11 +37,11 @@ static void put_element(struct writer *writer, const char *element, const char *
     size_t start = out->len;
     if (!text || !text[0] || !fc_utf8_valid(fc_span_str(text)))
         return;
-    fc_markup(out, NULL, "<dc:%s", element);
+    fc_markup(out, nullptr, "<dc:%s", element);
     const size_t tag_len = language ? fc_language_strict(fc_span_str(language)).len : 0;
     if (tag_len > 0)
-        fc_markup(out, NULL, " xml:lang=\"%.*s\"", (int)tag_len, language);
-    fc_markup(out, NULL, ">%s</dc:%s>\n", text, element);
+        fc_markup(out, nullptr, " xml:lang=\"%.*s\"", (int)tag_len, language);
+    fc_markup(out, nullptr, ">%s</dc:%s>\n", text, element);
     /* If an identical element was written before, remove this one again. */
     if (!out->failed && !add_if_unseen(writer, fc_span(out->data + start, out->len - start)))
         out->len = start;
@@ -56,7 +56,7 @@ static void put_texts(struct writer *writer, const char *element, struct fc_desc
 static void put_strings(struct writer *writer, const char *element, struct fc_desc_strings strings)
 {
     for (uint32_t i = 0; i < strings.count; i++)
-        put_element(writer, element, strings.items[i], NULL);
+        put_element(writer, element, strings.items[i], nullptr);
 }
 
 /* How to write a value. One that lacks the preferred form is written by name. */
@@ -67,20 +67,21 @@ static void put_values(struct writer *writer, const char *element, struct fc_des
 {
     for (uint32_t i = 0; i < values.count; i++) {
         const struct fc_desc_value *value = &values.items[i];
-        const char *text = NULL;
+        const char *text = nullptr;
         if (form == IRI)
             text = value->code && value->code->iri ? value->code->iri : value->iri;
         else if (form == CODE && value->code)
             text = value->code->code;
-        put_element(writer, element, text ? text : fc_desc_value_name(value, NULL, NULL), NULL);
+        put_element(writer, element, text ? text : fc_desc_value_name(value, nullptr, nullptr),
+                    nullptr);
     }
 }
 
 static void put_agent(struct writer *writer, const char *element, const struct fc_desc_agent *agent,
                       const char *language)
 {
-    const struct fc_desc_text *name = fc_desc_text_for(agent->names, NULL, language);
-    put_element(writer, element, name ? name->text : agent->iri, NULL);
+    const struct fc_desc_text *name = fc_desc_text_for(agent->names, nullptr, language);
+    put_element(writer, element, name ? name->text : agent->iri, nullptr);
 }
 
 /* Writes the elements that may have any number of values. A large dataset is split into a main
@@ -100,19 +101,20 @@ static void put_lists(struct writer *writer, const struct fc_description *about)
     put_strings(writer, "source", about->sources);
     put_values(writer, "language", about->languages, CODE);
     for (uint32_t i = 0; i < about->distribution_count; i++)
-        put_element(writer, "relation", fc_desc_distribution_url(&about->distributions[i]), NULL);
+        put_element(writer, "relation", fc_desc_distribution_url(&about->distributions[i]),
+                    nullptr);
     put_strings(writer, "relation", about->endpoints);
     put_strings(writer, "relation", about->documentation);
     put_values(writer, "coverage", about->places, NAME);
     for (uint32_t i = 0; i < about->period_count; i++) {
         const struct fc_desc_period *period = &about->periods[i];
-        char *text = NULL;
+        char *text = nullptr;
         if (asprintf(&text, "%s/%s", period->start ? period->start : "..",
                      period->end ? period->end : "..") < 0) {
             writer->out->failed = true;
             return;
         }
-        put_element(writer, "coverage", text, NULL);
+        put_element(writer, "coverage", text, nullptr);
         free(text);
     }
     put_values(writer, "rights", about->licenses, IRI);
@@ -133,18 +135,18 @@ static const char *type_of(const char *kind)
  * type are taken only from the main entry, and not from its parts. */
 static enum fc_err put_document(struct writer *writer, struct fc_span content, bool is_part)
 {
-    struct fc_document document = {0};
+    struct fc_document document = {};
     const struct fc_description *about = &document.about;
-    enum fc_err err = fc_document_read(content, &document, NULL);
+    enum fc_err err = fc_document_read(content, &document, nullptr);
     if (err == FC_OK)
         put_lists(writer, about);
     if (err == FC_OK && !is_part) {
         bool has_publisher = about->publisher.iri || about->publisher.names.count > 0;
         put_agent(writer, "publisher", has_publisher ? &about->publisher : &about->provider,
                   about->language);
-        put_element(writer, "date", about->issued, NULL);
-        put_element(writer, "date", about->modified, NULL);
-        put_element(writer, "type", type_of(about->kind), NULL);
+        put_element(writer, "date", about->issued, nullptr);
+        put_element(writer, "date", about->modified, nullptr);
+        put_element(writer, "type", type_of(about->kind), nullptr);
     }
     fc_document_finish(&document);
     return err == FC_E_NOMEM ? err : FC_OK;
@@ -156,7 +158,7 @@ static enum fc_err put_part(void *ctx, struct fc_span key)
 {
     struct writer *writer = ctx;
     struct fc_hash key_hash = fc_key_hash(key);
-    struct fc_buf content = {0};
+    struct fc_buf content = {};
     if (!add_if_unseen(writer, key))
         return FC_OK;
     enum fc_err err =
@@ -174,15 +176,15 @@ enum fc_err fc_pmh_write_dublin_core(struct fc_replica *replica, const struct fc
     char *key = (char *)fc_span_dup(entry->key);
     if (!key)
         return FC_E_NOMEM;
-    fc_markup(out, NULL,
+    fc_markup(out, nullptr,
               "<oai_dc:dc xmlns:oai_dc=\"" FC_PMH_DC_NAMESPACE "\" "
               "xmlns:dc=\"http://purl.org/dc/elements/1.1/\" " FC_PMH_XSI
               " xsi:schemaLocation=\"" FC_PMH_DC_NAMESPACE " " FC_PMH_DC_SCHEMA "\">\n");
-    put_element(&writer, "identifier", key, NULL);
+    put_element(&writer, "identifier", key, nullptr);
     enum fc_err err = put_document(&writer, entry->content, false);
     if (err == FC_OK)
         err = fc_part_each_reference(entry->key, entry->content, put_part, &writer);
-    fc_markup(out, NULL, "</oai_dc:dc>\n");
+    fc_markup(out, nullptr, "</oai_dc:dc>\n");
     fc_hash_map_finish(&writer.seen);
     free(key);
     if (err != FC_OK)

@@ -44,11 +44,12 @@ static void put_header(const struct fc_activity *activity, bool deleted, struct 
 {
     char time[FC_DATE_TEXT_BYTES];
     fc_time_text((int64_t)(activity->time_us / 1000000), time);
-    fc_markup(out, NULL, deleted ? "<header status=\"deleted\">" : "<header>");
-    fc_markup(out, NULL, "<identifier>");
+    fc_markup(out, nullptr, deleted ? "<header status=\"deleted\">" : "<header>");
+    fc_markup(out, nullptr, "<identifier>");
     fc_pmh_identifier_write(activity->key, out);
-    fc_markup(out, NULL, "</identifier><datestamp>%s</datestamp><setSpec>%s</setSpec></header>\n",
-              time, fc_hex_of(&activity->participant));
+    fc_markup(out, nullptr,
+              "</identifier><datestamp>%s</datestamp><setSpec>%s</setSpec></header>\n", time,
+              fc_hex_of(&activity->participant));
 }
 
 enum fc_err fc_pmh_write_header(struct fc_pmh_records *records, const struct fc_activity *activity,
@@ -108,7 +109,7 @@ static enum fc_err export_rdf_xml(struct fc_dcat_http_others *others, const char
         .others = {lookup.others.members, find_holder, &lookup, find_by_subject},
     };
 
-    struct fc_dcat_piece piece = {0};
+    struct fc_dcat_piece piece = {};
     enum fc_err err = fc_dcat_export_alone(FC_DCAT_RDF_XML, &catalog, entry, &piece);
     if (err == FC_OK)
         err = fc_rdf_xml_open(out);
@@ -165,17 +166,17 @@ enum fc_err fc_pmh_write_record(struct fc_pmh_records *records, const struct fc_
         return err;
     entry.content = fc_buf_span(&records->content);
 
-    fc_markup(out, NULL, "<record>");
+    fc_markup(out, nullptr, "<record>");
     put_header(activity, entry.version == 0, out);
     if (entry.version) {
-        fc_markup(out, NULL, "<metadata>");
+        fc_markup(out, nullptr, "<metadata>");
         if (format == FC_PMH_DCAT_AP)
             err = put_dcat(records, &entry, out);
         else
             err = fc_pmh_write_dublin_core(records->replica, &entry, out);
-        fc_markup(out, NULL, "</metadata>");
+        fc_markup(out, nullptr, "</metadata>");
     }
-    fc_markup(out, NULL, "</record>\n");
+    fc_markup(out, nullptr, "</record>\n");
     if (err != FC_OK)
         return err;
     return fc_buf_check(out);

@@ -67,7 +67,7 @@ void fc_pmh_request_echo(const struct fc_pmh_request *request, struct fc_buf *ou
         return;
     for (size_t i = 0; i < FC_PMH_ARGUMENTS; i++)
         if (request->arguments[i])
-            fc_markup(out, NULL, " %s=\"%s\"", argument_names[i], request->arguments[i]);
+            fc_markup(out, nullptr, " %s=\"%s\"", argument_names[i], request->arguments[i]);
 }
 
 /* Rejects the IRIs that fail as xsd:anyURI, and those that fc_markup_text would change. */
@@ -81,7 +81,7 @@ static bool is_uri(const char *text)
 
     /* fc_markup_text silently drops some characters. Detect that by the length of its output, which
      * should grow by exactly four bytes for each & ("&amp;") and each ' ("&#39;"). */
-    struct fc_buf escaped = {0};
+    struct fc_buf escaped = {};
     size_t growth = 0;
     for (const char *at = text; *at; at++)
         if (*at == '&' || *at == '\'')
@@ -102,7 +102,7 @@ void fc_pmh_identifier_write(struct fc_span key, struct fc_buf *out)
         fc_markup_text(out, key);
     } else {
         struct fc_hash hash = fc_key_hash(key);
-        fc_markup(out, NULL, HASH_PREFIX "%s", fc_hex_of(&hash));
+        fc_markup(out, nullptr, HASH_PREFIX "%s", fc_hex_of(&hash));
     }
     free(text);
 }
@@ -189,7 +189,7 @@ static enum fc_err add_argument(struct fc_pmh_request *request, struct fc_span n
 
 static enum fc_err read_form(struct fc_pmh_request *request, struct fc_span form)
 {
-    struct fc_buf name = {0}, value = {0};
+    struct fc_buf name = {}, value = {};
     struct fc_span raw_name, raw_value;
     enum fc_err err = FC_OK;
     /* Ignore trailing spaces and line ends. */
@@ -223,7 +223,7 @@ static void read_verb(struct fc_pmh_request *request)
             return;
         }
     }
-    request->error = NULL; /* badVerb replaces any earlier error */
+    request->error = nullptr; /* badVerb replaces any earlier error */
     fc_pmh_request_fail(request, "badVerb",
                         "The argument \"verb\" must be Identify, ListMetadataFormats, ListSets, "
                         "ListIdentifiers, ListRecords or GetRecord.");
@@ -322,9 +322,9 @@ static void read_list(struct fc_pmh_request *request)
         fc_pmh_request_fail(request, "cannotDisseminateFormat",
                             "\"metadataPrefix\" must be dcat_ap or oai_dc.");
 
-    list->has_set = given[FC_PMH_SET] != NULL;
+    list->has_set = given[FC_PMH_SET] != nullptr;
     if (list->has_set && !read_hash(given[FC_PMH_SET], &list->set))
-        list->set = (struct fc_hash){0}; /* matches no participant */
+        list->set = (struct fc_hash){}; /* matches no participant */
 }
 
 /* Replaces `request->list` with the list that the resumption token encodes. The protocol allows no
@@ -354,7 +354,7 @@ static void apply_token(struct fc_pmh_request *request)
 enum fc_err fc_pmh_request_parse(struct fc_pmh_request *request, struct fc_span query,
                                  struct fc_span body)
 {
-    *request = (struct fc_pmh_request){0};
+    *request = (struct fc_pmh_request){};
     enum fc_err err = read_form(request, query);
     if (err == FC_OK)
         err = read_form(request, body);

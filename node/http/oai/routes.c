@@ -63,13 +63,14 @@ static void identify(struct fc_http_call *call, struct response *response)
     uint64_t earliest_ms =
         response->log.first_us ? response->log.first_us / 1000 : response->date_ms;
     fc_time_text((int64_t)(earliest_ms / 1000), earliest);
-    fc_markup(&response->body, NULL,
+    fc_markup(&response->body, nullptr,
               "<repositoryName>%.*s</repositoryName>\n<baseURL>%s/oai</baseURL>\n"
               "<protocolVersion>2.0</protocolVersion>\n",
               (int)name.len, (const char *)name.data, response->base);
     if (!email) /* the protocol requires an address */
-        fc_markup(&response->body, NULL, "<!-- The operator has not set http.admin_email. -->\n");
-    fc_markup(&response->body, NULL,
+        fc_markup(&response->body, nullptr,
+                  "<!-- The operator has not set http.admin_email. -->\n");
+    fc_markup(&response->body, nullptr,
               "<adminEmail>%s</adminEmail>\n<earliestDatestamp>%s</earliestDatestamp>\n"
               "<deletedRecord>transient</deletedRecord>\n"
               "<granularity>YYYY-MM-DDThh:mm:ssZ</granularity>\n<compression>gzip</compression>\n",
@@ -79,7 +80,7 @@ static void identify(struct fc_http_call *call, struct response *response)
 static void put_format(struct response *response, const char *prefix, const char *schema,
                        const char *ns)
 {
-    fc_markup(&response->body, NULL,
+    fc_markup(&response->body, nullptr,
               "<metadataFormat><metadataPrefix>%s</metadataPrefix><schema>%s</schema>"
               "<metadataNamespace>%s</metadataNamespace></metadataFormat>\n",
               prefix, schema, ns);
@@ -102,7 +103,7 @@ static void put_token(struct response *response)
     else if (next.size <= next.cursor)
         next.size = next.cursor + 1;
     snprintf(size, sizeof size, "%" PRIu64, next.size);
-    fc_markup(&response->body, NULL,
+    fc_markup(&response->body, nullptr,
               "<resumptionToken completeListSize=\"%s\" cursor=\"%s\">%s</resumptionToken>\n", size,
               cursor,
               response->more ? fc_pmh_token_write(response->request.verb, &next, token) : "");
@@ -132,7 +133,7 @@ static void list_sets(struct response *response)
         response->items++;
         list->has_set = true;
         list->set = certificate->participant;
-        fc_markup(&response->body, NULL,
+        fc_markup(&response->body, nullptr,
                   "<set><setSpec>%s</setSpec><setName>%.*s</setName></set>\n",
                   fc_hex_of(&list->set), (int)certificate->name.len,
                   (const char *)certificate->name.data);
@@ -231,7 +232,7 @@ static enum fc_err list_records(struct response *response)
     const struct fc_pmh_list *list = &response->request.list;
     struct fc_replica *replica = response->records->replica;
     struct fc_activity_selection selection = {list->from_s * 1000000, list->to_s * 1000000,
-                                              list->has_set ? &list->set : NULL};
+                                              list->has_set ? &list->set : nullptr};
     if (list->after_us >= selection.from_us)
         selection.from_us = list->after_us + 1;
     enum fc_err err = fc_activity_select(replica, &selection, put_item, response);
@@ -257,7 +258,7 @@ static enum fc_err find_item(struct response *response)
 {
     const char *identifier = response->request.arguments[FC_PMH_IDENTIFIER];
     struct fc_activity activity;
-    struct fc_buf activity_buf = {0};
+    struct fc_buf activity_buf = {};
     if (!identifier)
         return FC_OK;
     struct fc_hash key_hash = fc_pmh_identifier_hash(identifier);
@@ -299,9 +300,9 @@ static enum fc_err run_verb(struct fc_http_call *call, struct response *response
 static void reply(struct fc_http_call *call, const struct response *response)
 {
     const struct fc_pmh_request *request = &response->request;
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     char date[FC_DATE_TEXT_BYTES];
-    fc_markup(&out, NULL,
+    fc_markup(&out, nullptr,
               "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
               "<OAI-PMH xmlns=\"http://www.openarchives.org/OAI/2.0/\" " FC_PMH_XSI
               " xsi:schemaLocation=\"http://www.openarchives.org/OAI/2.0/ "
@@ -309,15 +310,16 @@ static void reply(struct fc_http_call *call, const struct response *response)
               "<responseDate>%s</responseDate>\n<request",
               fc_date_text(response->date_ms, date));
     fc_pmh_request_echo(request, &out);
-    fc_markup(&out, NULL, ">%s/oai</request>\n", response->base);
+    fc_markup(&out, nullptr, ">%s/oai</request>\n", response->base);
     if (request->error) {
-        fc_markup(&out, NULL, "<error code=\"%s\">%s</error>\n", request->error, request->message);
+        fc_markup(&out, nullptr, "<error code=\"%s\">%s</error>\n", request->error,
+                  request->message);
     } else {
-        fc_markup(&out, NULL, "<%s>\n", request->arguments[FC_PMH_VERB]);
+        fc_markup(&out, nullptr, "<%s>\n", request->arguments[FC_PMH_VERB]);
         fc_buf_append(&out, response->body.data, response->body.len);
-        fc_markup(&out, NULL, "</%s>\n", request->arguments[FC_PMH_VERB]);
+        fc_markup(&out, nullptr, "</%s>\n", request->arguments[FC_PMH_VERB]);
     }
-    fc_markup(&out, NULL, "</OAI-PMH>\n");
+    fc_markup(&out, nullptr, "</OAI-PMH>\n");
     fc_http_reply(call, 200, "text/xml; charset=utf-8", &out);
 }
 
@@ -337,7 +339,7 @@ static void run_slice(struct fc_http_call *call)
     response->records = &records;
     response->slice_end_us = fc_clock_mono_us() + FC_HTTP_SLICE_US;
     enum fc_err err = response->request.error ? FC_OK : run_verb(call, response);
-    response->records = NULL;
+    response->records = nullptr;
     bool index_incomplete = records.others.behind;
     fc_pmh_records_finish(&records);
 

@@ -220,9 +220,9 @@ enum fc_err fc_built_in_shapes_init(struct fc_built_in_shapes *built_in, const c
         GENERAL_COUNT = sizeof properties / sizeof properties[0],
         SERVICE_COUNT = sizeof service_properties / sizeof service_properties[0],
     };
-    struct fc_buf turtle = {0};
+    struct fc_buf turtle = {};
     struct fc_error error;
-    *built_in = (struct fc_built_in_shapes){NULL, NULL};
+    *built_in = (struct fc_built_in_shapes){nullptr, nullptr};
     fc_buf_text(&turtle, prefixes);
     for (size_t i = 0; i < GENERAL_COUNT; i++)
         append_shape(&turtle, &properties[i], i);
@@ -234,12 +234,13 @@ enum fc_err fc_built_in_shapes_init(struct fc_built_in_shapes *built_in, const c
     if (err == FC_OK)
         err = fc_rdf_create(&built_in->graph);
     if (err == FC_OK)
-        err = fc_rdf_read(built_in->graph, FC_RDF_TURTLE, fc_buf_span(&turtle), NULL, NULL, &error);
+        err = fc_rdf_read(built_in->graph, FC_RDF_TURTLE, fc_buf_span(&turtle), nullptr, nullptr,
+                          &error);
     fc_buf_finish(&turtle);
     if (err != FC_OK)
         return err;
     fc_rdf_sort(built_in->graph);
-    return fc_shacl_compile(built_in->graph, NULL, &built_in->shapes);
+    return fc_shacl_compile(built_in->graph, nullptr, &built_in->shapes);
 }
 
 void fc_built_in_shapes_finish(struct fc_built_in_shapes *built_in)
@@ -254,7 +255,7 @@ const char *fc_built_in_class(const char *kind)
         return "http://www.w3.org/ns/dcat#Dataset";
     if (strcmp(kind, "data service") == 0)
         return "http://www.w3.org/ns/dcat#DataService";
-    return strcmp(kind, "service") == 0 ? FC_SERVICE_CLASS : NULL;
+    return strcmp(kind, "service") == 0 ? FC_SERVICE_CLASS : nullptr;
 }
 
 bool fc_built_in_is_replaceable(const char *class_iri)

@@ -56,8 +56,8 @@ static const char *document_json(struct job *job)
     const struct fc_span content = fc_buf_span(&job->content);
     const struct fc_contexts contexts = {.entry = context_of_rules, .ctx = job->rules};
     struct fc_document document;
-    struct fc_buf outline = {0};
-    if (content.len == 0 || fc_document_show(content, &document, NULL, NULL) != FC_OK)
+    struct fc_buf outline = {};
+    if (content.len == 0 || fc_document_show(content, &document, nullptr, nullptr) != FC_OK)
         return "unreadable";
     const bool is_signed = strcmp(document.proof, "none") != 0;
     fc_json_text(job->json, "kind", document.kind);
@@ -74,7 +74,7 @@ static const char *document_json(struct job *job)
         fc_json_bool(job->json, "has_parts", fc_part_has(job->entry.key, content));
     }
     fc_buf_finish(&outline);
-    return has_outline ? NULL : "unreadable";
+    return has_outline ? nullptr : "unreadable";
 }
 
 /* Runs on a job thread, and completes the response's JSON. */
@@ -94,7 +94,7 @@ static void describe_entry(void *arg)
     fc_json_span(job->json, "media_type", job->entry.media_type);
     fc_json_text(job->json, "version", fc_version_text(job->entry.version, version));
     fc_json_text(job->json, "etag", fc_api_entry_tag(&job->entry, tag));
-    fc_json_text(job->json, "source", source ? source->name : NULL);
+    fc_json_text(job->json, "source", source ? source->name : nullptr);
     if (job->group.len > 0)
         fc_json_span(job->json, "group", job->group);
     const char *lock_reason = document_json(job);
@@ -109,7 +109,7 @@ static void reply_with_entry(struct fc_http_call *call)
 {
     struct job *job = fc_http_kept(call);
     fc_api_reply_json(call, job->json, job->err, "the entry cannot be read");
-    job->json = NULL;
+    job->json = nullptr;
 }
 
 /* Loads one of the participant's restricted offers into the job, decrypted. */
@@ -170,7 +170,7 @@ void fc_offers_get_entry(struct fc_http_call *call)
 
     /* Tell the editor which certification labels would stop counting if the entry were deleted. */
     const struct fc_planned_change change = {.kind = FC_OP_DELETE, .key_hash = job->entry.key_hash};
-    fc_json_object(job->json, NULL);
+    fc_json_object(job->json, nullptr);
     fc_api_label_losses_json(call, &certificate->participant, change, job->json,
                              "deleting_ends_labels");
     fc_http_work(call, describe_entry, reply_with_entry);

@@ -25,7 +25,7 @@ static const struct fc_shacl_field *find_field(const struct fields *fields, cons
     for (size_t i = 0; i < fields->count; i++)
         if (strcmp(fields->items[i].predicate, predicate) == 0)
             return &fields->items[i];
-    return NULL;
+    return nullptr;
 }
 
 /* Gets the fields that `shapes` define for a class; there are none if either is NULL. The caller
@@ -33,7 +33,7 @@ static const struct fc_shacl_field *find_field(const struct fields *fields, cons
 static enum fc_err class_fields(const struct fc_shacl_shapes *shapes, const char *class_iri,
                                 struct fields *out)
 {
-    *out = (struct fields){NULL, 0};
+    *out = (struct fields){nullptr, 0};
     if (!shapes || !class_iri)
         return FC_OK;
     return fc_shacl_class_fields(shapes, class_iri, &out->items, &out->count);
@@ -53,7 +53,7 @@ static const char *datatype_of(const struct fc_shacl_shape *shape)
 {
     enum { OR_LEVELS_FOLLOWED = 3 };
     for (int depth = 0; shape && depth < OR_LEVELS_FOLLOWED; depth++) {
-        const struct fc_shacl_shape *next = NULL;
+        const struct fc_shacl_shape *next = nullptr;
         for (size_t i = 0; i < shape->constraint_count; i++) {
             const struct fc_shacl_constraint *constraint = &shape->constraints[i];
             if (constraint->component == FC_SHACL_DATATYPE)
@@ -63,7 +63,7 @@ static const char *datatype_of(const struct fc_shacl_shape *shape)
         }
         shape = next;
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Returns `field`, which comes from the federation's rules, with its gaps filled in. A missing
@@ -163,7 +163,7 @@ static void field_json(struct fc_json *json, const struct fc_form_source *source
 {
     if (field->max_count == 0)
         return;
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "property", field->predicate);
     fc_json_text(json, "name", fc_shacl_text(field->names, source->rules.language));
     fc_json_text(json, "description", fc_shacl_text(field->descriptions, source->rules.language));
@@ -189,20 +189,20 @@ static void fields_json(struct fc_json *json, const struct fc_form_source *sourc
         if (!from_rules)
             from_rules = find_field(of_class, field->predicate);
         const struct fc_shacl_field merged = from_rules ? merge_fields(*from_rules, field) : *field;
-        field_json(json, source, &merged, from_rules ? NULL : class_iri);
+        field_json(json, source, &merged, from_rules ? nullptr : class_iri);
     }
     for (size_t i = 0; i < of_shape->count; i++) {
         const struct fc_shacl_field *field = &of_shape->items[i];
         if (!find_field(built_in, field->predicate)) {
-            const struct fc_shacl_field merged = merge_fields(*field, NULL);
-            field_json(json, source, &merged, NULL);
+            const struct fc_shacl_field merged = merge_fields(*field, nullptr);
+            field_json(json, source, &merged, nullptr);
         }
     }
     for (size_t i = 0; i < of_class->count; i++) {
         const struct fc_shacl_field *field = &of_class->items[i];
         if (!find_field(built_in, field->predicate) && !find_field(of_shape, field->predicate)) {
-            const struct fc_shacl_field merged = merge_fields(*field, NULL);
-            field_json(json, source, &merged, NULL);
+            const struct fc_shacl_field merged = merge_fields(*field, nullptr);
+            field_json(json, source, &merged, nullptr);
         }
     }
     fc_json_end(json);
@@ -211,7 +211,7 @@ static void fields_json(struct fc_json *json, const struct fc_form_source *sourc
 enum fc_err fc_form_json(struct fc_json *json, const struct fc_form_source *source,
                          const char *class_iri, const struct fc_shacl_shape *shape)
 {
-    struct fields built_in, of_class = {NULL, 0}, of_shape = {NULL, 0};
+    struct fields built_in, of_class = {nullptr, 0}, of_shape = {nullptr, 0};
     enum fc_err err = class_fields(source->built_in, class_iri, &built_in);
     if (err == FC_OK)
         err = class_fields(source->rules.shapes, class_iri, &of_class);
@@ -223,7 +223,7 @@ enum fc_err fc_form_json(struct fc_json *json, const struct fc_form_source *sour
         built_in.count = 0;
 
     if (err == FC_OK) {
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "class", class_iri);
         fc_json_bool(json, "built_in", built_in.count > 0);
         fields_json(json, source, class_iri, &built_in, &of_class, &of_shape);
@@ -240,17 +240,17 @@ enum fc_err fc_form_json(struct fc_json *json, const struct fc_form_source *sour
  * that has just this class. */
 static enum fc_err check_kind(const char *class_iri, const char *kind, bool *matches)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     struct fc_document document;
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "@id", "urn:example:offer");
     fc_json_text(json, "@type", class_iri);
     fc_json_end(json);
     enum fc_err err = fc_json_write(json, &text);
     fc_json_destroy(json);
     *matches = false;
-    if (err == FC_OK && fc_document_read(fc_buf_span(&text), &document, NULL) == FC_OK) {
+    if (err == FC_OK && fc_document_read(fc_buf_span(&text), &document, nullptr) == FC_OK) {
         *matches = document.kind && strcmp(document.kind, kind) == 0;
         fc_document_finish(&document);
     }
@@ -260,7 +260,7 @@ static enum fc_err check_kind(const char *class_iri, const char *kind, bool *mat
 
 static void class_json(struct fc_json *json, const char *class_iri, const char *kind, bool built_in)
 {
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "kind", kind);
     fc_json_text(json, "class", class_iri);
     fc_json_bool(json, "built_in", built_in);
@@ -282,7 +282,7 @@ enum fc_err fc_form_classes_json(struct fc_json *json, const struct fc_form_sour
 {
     size_t count = 0, found = 0;
     const char *const *classes =
-        source->rules.shapes ? fc_shacl_target_classes(source->rules.shapes, &count) : NULL;
+        source->rules.shapes ? fc_shacl_target_classes(source->rules.shapes, &count) : nullptr;
     for (size_t i = 0; i < count; i++) {
         bool matches = false;
         enum fc_err err = check_kind(classes[i], kind, &matches);

@@ -31,8 +31,9 @@ static void label_json(struct fc_json *json, const struct fc_choice_source *sour
 {
     const struct fc_rdf *graph = source->vocabulary;
     size_t count = 0;
-    const struct fc_rdf_triple *triples = id == FC_RDF_NONE ? NULL : fc_rdf_of(graph, id, &count);
-    struct fc_rdf_term best = {0};
+    const struct fc_rdf_triple *triples =
+        id == FC_RDF_NONE ? nullptr : fc_rdf_of(graph, id, &count);
+    struct fc_rdf_term best = {};
     int best_rank = 0;
     for (size_t i = 0; i < count; i++) {
         if (!fc_rdf_is(graph, triples[i].p, SKOS "prefLabel") &&
@@ -59,7 +60,7 @@ static void term_json(struct fc_json *json, const struct fc_choice_source *sourc
 {
     if (term->kind == FC_RDF_BLANK)
         return;
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_span(json, "value", term->text);
     if (term->kind == FC_RDF_LITERAL)
         fc_json_bool(json, "literal", true);
@@ -85,7 +86,7 @@ static bool enumerated_json(struct fc_json *json, const struct fc_choice_source 
     else
         term_json(json, source, &field->has_value->parameter);
     fc_json_end(json);
-    fc_json_bool(json, "closed", field->in != NULL);
+    fc_json_bool(json, "closed", field->in != nullptr);
     return true;
 }
 
@@ -122,11 +123,11 @@ static bool subjects_json(struct fc_json *json, const struct fc_choice_source *s
 static const char *scheme_of(const struct fc_choice_source *source,
                              const struct fc_shacl_field *field)
 {
-    struct fc_shacl_field *inner = NULL;
+    struct fc_shacl_field *inner = nullptr;
     size_t count = 0;
-    const char *scheme = NULL;
+    const char *scheme = nullptr;
     if (!field->node || fc_shacl_shape_fields(source->shapes, field->node, &inner, &count) != FC_OK)
-        return NULL;
+        return nullptr;
     for (size_t i = 0; i < count; i++)
         if (inner[i].has_value && strcmp(inner[i].predicate, SKOS "inScheme") == 0)
             scheme = (const char *)inner[i].has_value->parameter.text.data;
@@ -136,7 +137,7 @@ static const char *scheme_of(const struct fc_choice_source *source,
 
 static void code_json(struct fc_json *json, const char *iri, const char *code, const char *label)
 {
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "value", iri);
     fc_json_text(json, "code", code);
     fc_json_text(json, "label", label);

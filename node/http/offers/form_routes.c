@@ -41,7 +41,7 @@ static void list_forms(void *arg)
 {
     static const char *const kinds[] = {"dataset", "data service", "service", "resource"};
     struct job *job = arg;
-    fc_json_object(job->json, NULL);
+    fc_json_object(job->json, nullptr);
     fc_json_array(job->json, "forms");
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0] && job->err == FC_OK; i++) {
         const struct fc_form_source source = source_of(job, kinds[i]);
@@ -57,7 +57,7 @@ static void describe_form(void *arg)
     struct fc_built_in_shapes built_in;
     struct fc_form_source source = source_of(job, job->kind);
     const struct fc_shacl_shapes *shapes = source.rules.shapes;
-    const struct fc_shacl_shape *shape = NULL;
+    const struct fc_shacl_shape *shape = nullptr;
     if (job->shape != UINT64_MAX) {
         if (!shapes || job->shape >= fc_shacl_shape_count(shapes)) {
             job->err = FC_E_MISSING;
@@ -69,7 +69,7 @@ static void describe_form(void *arg)
     source.built_in = built_in.shapes;
     if (job->err == FC_OK) {
         job->err =
-            fc_form_json(job->json, &source, job->class_iri[0] ? job->class_iri : NULL, shape);
+            fc_form_json(job->json, &source, job->class_iri[0] ? job->class_iri : nullptr, shape);
     }
     fc_built_in_shapes_finish(&built_in);
 }
@@ -78,7 +78,7 @@ static void reply_with_result(struct fc_http_call *call)
 {
     struct job *job = fc_http_kept(call);
     fc_api_reply_json(call, job->json, job->err, "the form cannot be described");
-    job->json = NULL;
+    job->json = nullptr;
 }
 
 static void start_job(struct fc_http_call *call, void (*work)(void *arg))

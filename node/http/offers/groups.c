@@ -11,7 +11,7 @@
 
 static void add_group(void *json, struct fc_span name)
 {
-    fc_json_span(json, NULL, name);
+    fc_json_span(json, nullptr, name);
 }
 
 struct member_counts {
@@ -24,7 +24,7 @@ struct member_counts {
 static void add_member_count(void *ctx, struct fc_span name)
 {
     const struct member_counts *counts = ctx;
-    fc_json_uint(counts->json, NULL,
+    fc_json_uint(counts->json, nullptr,
                  fc_http_count_members(counts->call, counts->provider, name, counts->state));
 }
 
@@ -47,7 +47,7 @@ void fc_offers_get_groups(struct fc_http_call *call)
     if (!certificate || !fc_own_feed_open(call, &certificate->participant, &feed))
         return;
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_array(json, "groups");
     enum fc_err err = fc_own_feed_groups(&feed, add_group, json);
     fc_json_end(json);

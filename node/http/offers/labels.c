@@ -24,7 +24,7 @@ void fc_offers_get_labels(struct fc_http_call *call)
         err = fc_label_alerts_collect(alerts, &scan, replica, fc_http_now_ms(call));
 
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_label_alerts_json(json, alerts);
     fc_json_end(json);
     fc_api_reply_json(call, json, err, "the labels cannot be read");

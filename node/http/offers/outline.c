@@ -44,19 +44,19 @@ static void node_json(const struct outline *outline, const struct fc_ld_item *no
                       const uint32_t *children)
 {
     struct fc_json *json = outline->json;
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     position_json(outline, "at", node->at);
     if (node->id.len > 0)
         fc_json_span(json, "id", node->id);
     fc_json_array(json, "types");
     for (const struct fc_ld_name *type = node->types; type; type = type->next)
-        fc_json_span(json, NULL, type->iri);
+        fc_json_span(json, nullptr, type->iri);
     fc_json_end(json);
     fc_json_array(json, "values");
     for (const struct fc_ld_property *property = node->properties.first; property;
          property = property->next) {
         for (const struct fc_ld_item *item = property->items.first; item; item = item->next) {
-            fc_json_object(json, NULL);
+            fc_json_object(json, nullptr);
             fc_json_span(json, "property", property->iri);
             position_json(outline, "at", item->at);
             if (item->kind == FC_LD_NODE && children)
@@ -85,7 +85,7 @@ static enum fc_err write_items(struct outline *outline, const struct fc_ld_items
     enum fc_err err = FC_OK;
     for (const struct fc_ld_item *item = items->first; item && err == FC_OK; item = item->next) {
         if (item->kind == FC_LD_LIST) {
-            err = write_items(outline, &item->list, NULL);
+            err = write_items(outline, &item->list, nullptr);
         } else if (item->kind == FC_LD_NODE) {
             err = write_node(outline, item);
             if (!written)
@@ -102,13 +102,13 @@ static enum fc_err write_items(struct outline *outline, const struct fc_ld_items
  * by index. */
 static enum fc_err write_node(struct outline *outline, const struct fc_ld_item *node)
 {
-    struct indexes children = {NULL, 0, 0};
-    enum fc_err err = write_items(outline, &node->graph, NULL);
+    struct indexes children = {nullptr, 0, 0};
+    enum fc_err err = write_items(outline, &node->graph, nullptr);
     if (err == FC_OK)
-        err = write_items(outline, &node->included, NULL);
-    for (const struct fc_ld_property *property = node->reverse ? node->reverse->first : NULL;
+        err = write_items(outline, &node->included, nullptr);
+    for (const struct fc_ld_property *property = node->reverse ? node->reverse->first : nullptr;
          property && err == FC_OK; property = property->next) {
-        err = write_items(outline, &property->items, NULL);
+        err = write_items(outline, &property->items, nullptr);
     }
     for (const struct fc_ld_property *property = node->properties.first; property && err == FC_OK;
          property = property->next)
@@ -140,12 +140,12 @@ enum fc_err fc_outline_write(struct fc_span document, const struct fc_contexts *
 {
     /* Only the expanded nodes are needed, so reports about the document's contexts are ignored. */
     const struct fc_ld_lossless mode = {.context = ignore_context, .unknown = ignore_unknown};
-    struct fc_arena arena = {0};
-    const struct fc_json_view *root = NULL;
-    struct fc_ld *ld = NULL;
+    struct fc_arena arena = {};
+    const struct fc_json_view *root = nullptr;
+    struct fc_ld *ld = nullptr;
     struct fc_ld_items items;
     struct outline outline = {.json = fc_json_create(), .bytes = document.len};
-    enum fc_err err = fc_json_view_load(&arena, document, false, &root, NULL);
+    enum fc_err err = fc_json_view_load(&arena, document, false, &root, nullptr);
     if (err == FC_OK)
         err = fc_processor_create(contexts, &ld);
     if (err == FC_OK) {
@@ -154,8 +154,8 @@ enum fc_err fc_outline_write(struct fc_span document, const struct fc_contexts *
         err = fc_ld_lossless_expand(ld, root, &items);
     }
     if (err == FC_OK) {
-        fc_json_array(outline.json, NULL);
-        err = write_items(&outline, &items, NULL);
+        fc_json_array(outline.json, nullptr);
+        err = write_items(&outline, &items, nullptr);
         fc_json_end(outline.json);
     }
     if (err == FC_OK)

@@ -33,11 +33,11 @@ void fc_offers_post_preview(struct fc_http_call *call)
 {
     /* `files` carries the document's content and supplement to the functions that describe it. */
     struct fc_files files = {.key = fc_span_str(""), .now_ms = fc_http_now_ms(call)};
-    struct fc_buf decoded = {0};
+    struct fc_buf decoded = {};
     struct fc_error error;
     struct fc_request_reader reader;
-    struct fc_document document = {0};
-    struct fc_offer_extras extras = {0};
+    struct fc_document document = {};
+    struct fc_offer_extras extras = {};
     struct fc_hash participant;
     if (!fc_http_param_hash(call, "participant", &participant))
         return;
@@ -48,9 +48,9 @@ void fc_offers_post_preview(struct fc_http_call *call)
         add_linked(call, &participant, &extras, &files, &document);
 
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
-    enum fc_err err = fc_description_with_rows_json(json, readable ? &document : NULL, NULL, files,
-                                                    fc_request_reader(call, &reader));
+    fc_json_object(json, nullptr);
+    enum fc_err err = fc_description_with_rows_json(json, readable ? &document : nullptr, nullptr,
+                                                    files, fc_request_reader(call, &reader));
     if (readable && document.key) {
         const struct fc_planned_change change = {.kind = FC_OP_PUT,
                                                  .key_hash = fc_key_hash(fc_span_str(document.key)),

@@ -10,13 +10,13 @@ const struct fc_certificate *fc_offers_certificate(struct fc_http_call *call)
     struct fc_hash id;
     struct fc_participant participant;
     if (!fc_http_param_hash(call, "participant", &id))
-        return NULL;
+        return nullptr;
     struct fc_replica *replica = fc_http_replica(call);
     if (!replica)
-        return NULL;
+        return nullptr;
     if (fc_ledger_participant(fc_replica_ledger(replica), &id, &participant) != FC_OK) {
         fc_http_fail(call, 404, "MISSING", "This node knows no participant with this id.");
-        return NULL;
+        return nullptr;
     }
     return &participant.certificate->certificate;
 }

@@ -11,8 +11,8 @@ enum {
 };
 
 static const char *const sheet_parameters[] = {"language", "dates", "decimal", "force",
-                                               "plan",     "for",   "public",  NULL};
-static const char *const source_parameters[] = {"for", "public", NULL};
+                                               "plan",     "for",   "public",  nullptr};
+static const char *const source_parameters[] = {"for", "public", nullptr};
 
 /* The columns are method, path, handler, largest body, flags and query parameters. */
 static const struct fc_http_route routes[] = {

@@ -24,16 +24,16 @@ static enum fc_err keep_offer(void *ctx, const struct fc_sheet_offer *offer)
 static void add_problem(void *ctx, const struct fc_sheet_problem *problem)
 {
     const struct row *row = ctx;
-    fc_json_object(row->json, NULL);
+    fc_json_object(row->json, nullptr);
     fc_sheet_problem_json(row->json, problem);
     fc_json_end(row->json);
 }
 
 static enum fc_err entry_json(const struct row *row)
 {
-    struct fc_buf outline = {0};
+    struct fc_buf outline = {};
     const enum fc_err err =
-        fc_outline_write(fc_buf_span(&row->document), &(struct fc_contexts){0}, &outline);
+        fc_outline_write(fc_buf_span(&row->document), &(struct fc_contexts){}, &outline);
     if (err == FC_OK) {
         fc_json_object(row->json, "entry");
         fc_json_span(row->json, "key", fc_buf_span(&row->key));
@@ -54,9 +54,9 @@ void fc_offers_post_row(struct fc_http_call *call)
     }
     struct row row = {.json = fc_json_create()};
     const struct fc_sheet_sink sink = {.ctx = &row, .offer = keep_offer, .problem = add_problem};
-    fc_json_object(row.json, NULL);
+    fc_json_object(row.json, nullptr);
     fc_json_array(row.json, "problems");
-    enum fc_err err = fc_sheet_read(fc_http_body(call), &(struct fc_sheet_options){0}, &sink);
+    enum fc_err err = fc_sheet_read(fc_http_body(call), &(struct fc_sheet_options){}, &sink);
     fc_json_end(row.json);
     if (err == FC_E_FORMAT || err == FC_E_BOUND)
         err = FC_OK; /* a problem says why */

@@ -15,7 +15,7 @@
 /* Writes one choice whose value is a literal and not an IRI. */
 static void literal_json(struct fc_json *json, const char *value, const char *label)
 {
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "value", value);
     fc_json_text(json, "code", value);
     fc_json_text(json, "label", label);
@@ -89,7 +89,7 @@ static void categories_json(struct fc_json *json)
     size_t position = 0;
     for (const struct fc_code *code = fc_code_next_with_iri(FC_CODES_CATEGORY, &position); code;
          code = fc_code_next_with_iri(FC_CODES_CATEGORY, &position)) {
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "value", code->iri);
         fc_json_text(json, "code", code->code);
         fc_json_text(json, "label", code->name);
@@ -104,15 +104,15 @@ static void rules_json(struct fc_json *json)
     char text[FC_RDF_NAME_BYTES];
     for (size_t i = 0; fc_service_rule_at(i); i++) {
         const struct fc_service_rule *rule = fc_service_rule_at(i);
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         (void)snprintf(text, sizeof text, FC_SERVICE_ODRL "%s", rule->action);
         fc_json_text(json, "value", text);
         (void)snprintf(text, sizeof text, "%s.%s", rule->kind, rule->action);
         fc_json_text(json, "code", text);
         fc_json_array(json, "path");
         (void)snprintf(text, sizeof text, FC_SERVICE_ODRL "%s", rule->kind);
-        fc_json_text(json, NULL, text);
-        fc_json_text(json, NULL, FC_SERVICE_ODRL "action");
+        fc_json_text(json, nullptr, text);
+        fc_json_text(json, nullptr, FC_SERVICE_ODRL "action");
         fc_json_end(json);
         fc_json_end(json);
     }
@@ -158,11 +158,11 @@ static const struct input {
 static const char *alternative_word(const char *predicate)
 {
     static const char *const takes_none[] = {GX "subOrganisationOf", GX "subContractors",
-                                             GX "possiblePersonalDataTransfers", NULL};
-    static const char *const prices[] = {SCHEMA "price", "https://schema.org/price", NULL};
+                                             GX "possiblePersonalDataTransfers", nullptr};
+    static const char *const prices[] = {SCHEMA "price", "https://schema.org/price", nullptr};
     if (fc_span_is_one_of(fc_span_str(predicate), takes_none))
         return FC_SERVICE_NONE;
-    return fc_span_is_one_of(fc_span_str(predicate), prices) ? FC_SERVICE_ON_REQUEST : NULL;
+    return fc_span_is_one_of(fc_span_str(predicate), prices) ? FC_SERVICE_ON_REQUEST : nullptr;
 }
 
 static void input_json(struct fc_json *json, const struct input *input)
@@ -179,7 +179,7 @@ static void input_json(struct fc_json *json, const struct input *input)
     }
     if (input->inner) {
         fc_json_array(json, "path");
-        fc_json_text(json, NULL, input->inner);
+        fc_json_text(json, nullptr, input->inner);
         fc_json_end(json);
     }
     if (input->takes_town)

@@ -32,7 +32,7 @@ static void destroy_download(void *arg)
 static void write_file(void *arg)
 {
     struct download *download = arg;
-    const char *language = download->language[0] ? download->language : NULL;
+    const char *language = download->language[0] ? download->language : nullptr;
     if (download->export)
         download->err = fc_sheet_export_write(download->export, language, &download->file);
     else
@@ -69,7 +69,7 @@ static void reply_with_file(struct fc_http_call *call)
 static enum fc_err add_entry(void *ctx, const struct fc_entry *entry)
 {
     struct download *download = ctx;
-    struct fc_buf content = {0};
+    struct fc_buf content = {};
     download->count++;
     if (download->count > FC_PLAN_OFFERS_MAX || download->bytes > FC_PLAN_BYTES_MAX)
         return FC_E_BOUND;
@@ -108,7 +108,7 @@ static void collect_entries(struct fc_http_call *call)
         return;
     download->slice_end_us = fc_clock_mono_us() + FC_HTTP_SLICE_US;
     download->err = fc_replica_entries(download->replica, &download->participant,
-                                       download->count > 0 ? &after : NULL, add_entry, download);
+                                       download->count > 0 ? &after : nullptr, add_entry, download);
     if (download->err == FC_E_AGAIN)
         fc_http_pause(call, collect_entries);
     else if (download->err == FC_OK || download->err == FC_E_MISSING)
@@ -124,13 +124,13 @@ static struct download *create_download(struct fc_http_call *call)
     char format[8];
     struct download *download = fc_http_keep_new(call, sizeof *download, destroy_download);
     if (!download)
-        return NULL;
+        return nullptr;
     if (!fc_offers_query(call, "format", format, sizeof format) ||
         !fc_offers_query(call, "language", download->language, sizeof download->language))
-        return NULL;
+        return nullptr;
     if (format[0] && strcmp(format, "csv") != 0 && strcmp(format, "xlsx") != 0) {
         fc_http_fail(call, 400, "QUERY", "\"format\" must be xlsx or csv.");
-        return NULL;
+        return nullptr;
     }
     download->format = strcmp(format, "csv") == 0 ? FC_SHEET_CSV : FC_SHEET_XLSX;
     return download;

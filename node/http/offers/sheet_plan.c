@@ -40,7 +40,7 @@ static int by_key_hash(const void *a, const void *b)
 static const struct fc_plan_entry *find_entry(const struct fc_sheet_plan *plan, const char *key)
 {
     if (!key || plan->sorted_count == 0)
-        return NULL;
+        return nullptr;
     const struct fc_plan_entry wanted = {.key_hash = fc_key_hash(fc_span_str(key))};
     return bsearch(&wanted, plan->entries, plan->sorted_count, sizeof wanted, by_key_hash);
 }
@@ -101,7 +101,7 @@ static void add_problem(void *ctx, const struct fc_sheet_problem *problem)
     plan->problem_count++;
     if (plan->problem_count > PROBLEMS_LISTED)
         return;
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_sheet_problem_json(json, problem);
     fc_json_end(json);
 }
@@ -116,7 +116,7 @@ static enum fc_sheet_change permitted_change(struct fc_sheet_plan *plan,
                                              const struct fc_sheet_offer *offer)
 {
     const bool publishes = offer->change == FC_SHEET_ADDED || offer->change == FC_SHEET_CHANGED;
-    const struct fc_plan_entry *existing = publishes ? find_entry(plan, offer->key) : NULL;
+    const struct fc_plan_entry *existing = publishes ? find_entry(plan, offer->key) : nullptr;
     /* Nothing can stand in the way of a row that publishes nothing, or of a new offer whose key has
      * no block or takedown. */
     if (!existing ||
@@ -155,8 +155,8 @@ static enum fc_err review_price(struct fc_sheet_plan *plan, const struct fc_shee
 {
     struct fc_price_change price;
     char message[FC_PRICE_CHANGE_BYTES + 64];
-    const enum fc_err err =
-        fc_price_change_find(offer->published, offer->document, fc_clock_wall_ms(), &price, NULL);
+    const enum fc_err err = fc_price_change_find(offer->published, offer->document,
+                                                 fc_clock_wall_ms(), &price, nullptr);
     if (err != FC_OK || price.verdict == FC_PRICE_ORDINARY)
         return err;
 
@@ -179,12 +179,12 @@ static enum fc_err review_price(struct fc_sheet_plan *plan, const struct fc_shee
 
 static const char *join_fields(struct fc_arena *arena, const struct fc_sheet_offer *offer)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     for (size_t i = 0; i < offer->field_count; i++) {
         fc_buf_text(&text, i > 0 ? ", " : "");
         fc_buf_text(&text, offer->fields[i]);
     }
-    const char *joined = text.failed ? NULL : fc_arena_copy(arena, fc_buf_span(&text));
+    const char *joined = text.failed ? nullptr : fc_arena_copy(arena, fc_buf_span(&text));
     fc_buf_finish(&text);
     return joined;
 }
@@ -288,7 +288,7 @@ enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *plan)
         FC_PLAN_BYTES_MAX;
     fc_json_destroy(plan->problems);
     plan->problems = fc_json_create();
-    fc_json_array(plan->problems, NULL);
+    fc_json_array(plan->problems, nullptr);
 
     fc_hasher_init(&plan->hasher, "fedcat sheet");
     if (plan->audience.group[0] || plan->audience.is_public)
@@ -312,11 +312,11 @@ enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *plan)
 static enum fc_err read_document(const struct fc_sheet_plan *plan, const struct fc_own_feed *feed,
                                  struct fc_plan_entry *entry, struct fc_buf *content)
 {
-    struct fc_buf entry_buf = {0};
+    struct fc_buf entry_buf = {};
     /* `offer.entry.entry` receives the struct fc_entry, whether the entry is public or restricted.
      * The rest of `offer` is set only for a restricted offer. */
     struct fc_own_offer offer;
-    struct fc_withheld withheld = {0};
+    struct fc_withheld withheld = {};
     enum fc_err err = fc_replica_entry(feed->replica, &feed->participant, &entry->key_hash,
                                        &entry_buf, &offer.entry.entry);
     /* A key that the public replica lacks may be that of a restricted offer. */
@@ -352,7 +352,7 @@ static enum fc_err read_document(const struct fc_sheet_plan *plan, const struct 
 enum fc_err fc_sheet_plan_fetch(struct fc_sheet_plan *plan, const struct fc_own_feed *feed)
 {
     struct fc_plan_entry *entry = &plan->entries[plan->fetched_count++];
-    struct fc_buf content = {0};
+    struct fc_buf content = {};
     entry->ruling = fc_withheld_block_of(feed->replica, &feed->participant, &entry->key_hash);
     enum fc_err err = read_document(plan, feed, entry, &content);
     /* The last round assumed that there was nothing under this key. If that was wrong, the sheet
@@ -372,7 +372,7 @@ enum fc_err fc_sheet_plan_add_listed(struct fc_sheet_plan *plan, const struct fc
                                      const struct fc_entry *entry)
 {
     struct fc_plan_entry found = {.key_hash = entry->key_hash};
-    struct fc_buf content = {0};
+    struct fc_buf content = {};
     if (plan->list_arena.over_limit || !fc_span_begins(entry->key, fc_span_str(plan->options.base)))
         return FC_OK;
     if (!fc_list_room(plan->listed, plan->listed_count, plan->listed_cap))
@@ -427,7 +427,7 @@ static enum fc_err verdict_json(struct fc_json *json, struct fc_document_validat
 static enum fc_err buyer_filters_json(struct fc_json *json, const struct fc_planned_offer *offer)
 {
     struct fc_document document;
-    enum fc_err err = fc_document_check(NULL, offer->document, &document, NULL);
+    enum fc_err err = fc_document_check(nullptr, offer->document, &document, nullptr);
     if (err != FC_OK)
         return err == FC_E_NOMEM ? err : FC_OK;
     err = fc_buyer_filters_json(json, &document.about, FC_STATUS_ACTIVE, fc_clock_wall_ms());
@@ -440,8 +440,8 @@ static enum fc_err buyer_filters_json(struct fc_json *json, const struct fc_plan
 static enum fc_err offers_json(struct fc_json *json, const struct fc_sheet_plan *plan,
                                struct fc_ruleset *rules)
 {
-    struct fc_document_validator *validator = NULL;
-    struct verdict_counts counts = {0};
+    struct fc_document_validator *validator = nullptr;
+    struct verdict_counts counts = {};
     enum fc_err err = FC_OK;
     if (rules)
         err = fc_document_validator_create(rules, &validator);
@@ -451,7 +451,7 @@ static enum fc_err offers_json(struct fc_json *json, const struct fc_sheet_plan 
         const struct fc_planned_offer *offer = &plan->offers[i];
         if (offer->document.len == 0)
             continue;
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "change", change_names[offer->change]);
         fc_json_text(json, "key", offer->key);
         fc_json_text(json, "title", offer->title);
@@ -482,11 +482,11 @@ static enum fc_err offers_json(struct fc_json *json, const struct fc_sheet_plan 
 enum fc_err fc_sheet_plan_json(struct fc_json *json, struct fc_sheet_plan *plan,
                                struct fc_ruleset *rules)
 {
-    struct fc_buf problems = {0};
+    struct fc_buf problems = {};
     fc_json_end(plan->problems);
     enum fc_err err = fc_json_write(plan->problems, &problems);
     if (err == FC_OK) {
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_hash(json, "plan", &plan->hash);
         fc_json_bool(json, "refused", plan->refused);
         for (size_t i = 0; i < FC_SHEET_CHANGES; i++)

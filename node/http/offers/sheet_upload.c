@@ -127,7 +127,7 @@ static void reply_stopped(struct fc_http_call *call, enum fc_err code, struct fc
         upload->plan.counts[FC_SHEET_ADDED] + upload->plan.counts[FC_SHEET_CHANGED];
     const struct fc_span cause = text.len > 0 ? text : fc_span_str(fc_err_text(code));
     const unsigned status = fc_http_status_of(code);
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     char detail[512];
     (void)snprintf(detail, sizeof detail,
                    "%zu of %zu offers were published, then it stopped: %.*s. Once that is "
@@ -136,7 +136,7 @@ static void reply_stopped(struct fc_http_call *call, enum fc_err code, struct fc
                    (const char *)cause.data);
 
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "type", "about:blank");
     fc_json_text(json, "title", "Publishing stopped");
     fc_json_uint(json, "status", status);
@@ -150,7 +150,7 @@ static void reply_stopped(struct fc_http_call *call, enum fc_err code, struct fc
     if (fc_json_write(json, &body) == FC_OK)
         fc_http_reply(call, status, "application/problem+json", &body);
     else
-        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+        fc_http_fail_err(call, FC_E_NOMEM, nullptr);
     fc_json_destroy(json);
     fc_buf_finish(&body);
 }
@@ -169,7 +169,7 @@ static void publish_next_batch(struct fc_http_call *call, enum fc_err code, stru
     upload->in_flight = send_batch(call, upload, publish_next_batch);
     if (upload->in_flight == 0) {
         struct fc_json *json = fc_json_create();
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_uint(json, "published", upload->published);
         /* Tell the user how many of the group's members cannot read the offers, for lack of a
          * reading key. */
@@ -204,7 +204,7 @@ static void reply_preview(struct fc_http_call *call)
 {
     struct upload *upload = fc_http_kept(call);
     fc_api_reply_json(call, upload->preview, upload->err, "the sheet cannot be read");
-    upload->preview = NULL;
+    upload->preview = nullptr;
 }
 
 /* Runs one round of planning on a job thread. The first round also loads the feed's sources, with
@@ -255,8 +255,9 @@ static enum fc_err list_slice(struct time_slice *slice)
     struct upload *upload = slice->upload;
     const struct fc_hash after = upload->last_listed;
     if (!upload->listing_restricted) {
-        enum fc_err err = fc_replica_entries(slice->feed->replica, &upload->participant,
-                                             upload->has_cursor ? &after : NULL, list_entry, slice);
+        enum fc_err err =
+            fc_replica_entries(slice->feed->replica, &upload->participant,
+                               upload->has_cursor ? &after : nullptr, list_entry, slice);
         if (err != FC_OK && err != FC_E_MISSING)
             return err;
         upload->listing_restricted = true;
@@ -264,7 +265,7 @@ static enum fc_err list_slice(struct time_slice *slice)
     }
     if (!slice->feed->readable)
         return FC_OK;
-    return fc_own_feed_offers(slice->feed, upload->has_cursor ? &after : NULL, list_restricted,
+    return fc_own_feed_offers(slice->feed, upload->has_cursor ? &after : nullptr, list_restricted,
                               slice);
 }
 
@@ -363,7 +364,7 @@ static bool read_options(struct fc_http_call *call, struct upload *upload)
     upload->plan.options = (struct fc_sheet_options){
         .base = fc_sheet_key_base(&upload->participant, upload->base),
         .publisher = upload->publisher,
-        .language = upload->language[0] ? upload->language : NULL,
+        .language = upload->language[0] ? upload->language : nullptr,
         .dates = (enum fc_sheet_dates)dates,
         .decimal = (enum fc_sheet_decimal)decimal,
         .participant = &upload->participant,

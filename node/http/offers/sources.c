@@ -87,7 +87,7 @@ static struct fc_source *find_source(struct job *job)
         if (fc_span_eq(job->name, fc_span_str(job->sources.list[i].name)))
             return &job->sources.list[i];
     job->refusal = &no_such_source;
-    return NULL;
+    return nullptr;
 }
 
 /* Whether to hide a source's URL from the caller. The URL of a restricted source reveals what it
@@ -110,14 +110,14 @@ static void list_sources(struct job *job)
 {
     fc_json_array(job->json, "sources");
     for (size_t i = 0; i < job->sources.count; i++)
-        write_source(job, NULL, &job->sources.list[i]);
+        write_source(job, nullptr, &job->sources.list[i]);
     fc_json_end(job->json);
 }
 
 static void show_source(struct job *job)
 {
     const struct fc_source *source = find_source(job);
-    struct fc_buf report = {0};
+    struct fc_buf report = {};
     if (!source)
         return;
     write_source(job, "source", source);
@@ -132,9 +132,9 @@ static void show_source(struct job *job)
  * blanks around it and lack its scheme. */
 static bool read_url(struct fc_span body, char url[FC_SOURCE_URL_BYTES_MAX + 1])
 {
-    struct fc_json_value *value = NULL;
-    const char *text = NULL;
-    if (fc_json_parse(body, &value, NULL) == FC_OK)
+    struct fc_json_value *value = nullptr;
+    const char *text = nullptr;
+    if (fc_json_parse(body, &value, nullptr) == FC_OK)
         text = fc_json_get_text(value, "url");
     const struct fc_span typed = fc_ascii_strip(fc_span_str(text ? text : ""));
     const int written = snprintf(url, FC_SOURCE_URL_BYTES_MAX + 1, "%s%.*s",
@@ -154,8 +154,8 @@ static bool read_url(struct fc_span body, char url[FC_SOURCE_URL_BYTES_MAX + 1])
  * checked again. */
 static bool is_refused_host(const struct fc_home *home, const char *url)
 {
-    struct fc_config *config = NULL;
-    if (fc_config_load(home, &config, NULL) != FC_OK)
+    struct fc_config *config = nullptr;
+    if (fc_config_load(home, &config, nullptr) != FC_OK)
         return false;
     const struct fc_config_sign_in *sign_in = &config->http.sign_in;
     const struct fc_confinement confinement = {.networks = sign_in->source_networks,
@@ -190,7 +190,7 @@ static const struct refusal *check_new_source(struct job *job)
     if (provider_added_count >= FC_OFFERS_SOURCES_MAX)
         return &too_many;
     /* The key has no name if this node does not hold it. */
-    return job->sources.key_name[0] ? NULL : &no_key;
+    return job->sources.key_name[0] ? nullptr : &no_key;
 }
 
 static void add_source(struct job *job)
@@ -258,7 +258,7 @@ static void run_job(void *arg)
     pthread_mutex_lock(&sources_mutex);
     job->err = fc_feed_sources_read(job->home, &job->feed_key, false, &job->sources);
     if (job->err == FC_OK) {
-        fc_json_object(job->json, NULL);
+        fc_json_object(job->json, nullptr);
         job->action(job);
         fc_json_end(job->json);
     }
@@ -276,10 +276,10 @@ static void reply_with_result(struct fc_http_call *call)
     } else {
         /* Note a new source in the audit log, by the hash of its URL, unless it is restricted. */
         if (job->added.name[0] && !job->added.group[0])
-            fc_http_audit(call, NULL, fc_span_str(job->added.url));
+            fc_http_audit(call, nullptr, fc_span_str(job->added.url));
         /* Add a warning header if some members of the new source's group have no reading key. */
         (void)fc_http_warn_of_keyless(call, &job->participant, job->added.group);
-        job->json = NULL;
+        job->json = nullptr;
         fc_http_reply_json(call, 200, json);
     }
 }
@@ -294,7 +294,7 @@ static void require_source(struct job *job)
 static void reply_violations(struct fc_http_call *call)
 {
     struct job *job = fc_http_kept(call);
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     if (job->refusal || job->err != FC_OK) {
         reply_with_result(call);
         return;
@@ -343,7 +343,7 @@ static bool refuse_mistaken_restriction(struct fc_http_call *call, const struct 
 {
     const struct fc_json_value *value;
     const char *name;
-    for (void *at = NULL; (name = fc_json_next(body, &at, &value));)
+    for (void *at = nullptr; (name = fc_json_next(body, &at, &value));)
         if (fc_http_refuse_mistake_for_group(call, fc_span_str(name),
                                              fc_span_str(parameter_text(value))))
             return true;
@@ -357,12 +357,12 @@ static bool read_group(struct fc_http_call *call, const struct fc_hash *particip
 {
     const struct fc_api_audience *audience = fc_http_audience(call);
     struct fc_own_feed feed;
-    struct fc_json_value *body = NULL;
+    struct fc_json_value *body = nullptr;
     if (!fc_own_feed_open(call, participant, &feed))
         return false;
 
     /* A malformed body is reported later, when the URL is read. */
-    job->err = fc_json_parse(job->body, &body, NULL) == FC_E_NOMEM ? FC_E_NOMEM : FC_OK;
+    job->err = fc_json_parse(job->body, &body, nullptr) == FC_E_NOMEM ? FC_E_NOMEM : FC_OK;
     const struct fc_json_value *for_member = fc_json_get(body, "for");
     if (!for_member && !audience->group[0] && refuse_mistaken_restriction(call, body)) {
         fc_json_free(body);
@@ -377,7 +377,7 @@ static bool read_group(struct fc_http_call *call, const struct fc_hash *particip
     if (job->err == FC_OK && (for_member || audience->group[0])) {
         if (search.wanted)
             job->err = fc_own_feed_groups(&feed, match_group, &search);
-        job->refusal = job->err == FC_OK && !job->added.group[0] ? &no_group : NULL;
+        job->refusal = job->err == FC_OK && !job->added.group[0] ? &no_group : nullptr;
     }
     fc_json_free(body);
     if (job->err != FC_OK || job->refusal) {

@@ -34,9 +34,9 @@ const char *fc_row_message(const struct fc_row_builder *builder, const char *pre
 const char *fc_row_format_message(struct fc_row_builder *builder, const char *key, const char *text)
 {
     const char *message = fc_word(builder->reader->words, key);
-    const char *open = message ? strchr(message, '{') : NULL;
-    const char *close = open ? strchr(open, '}') : NULL;
-    struct fc_buf out = {0};
+    const char *open = message ? strchr(message, '{') : nullptr;
+    const char *close = open ? strchr(open, '}') : nullptr;
+    struct fc_buf out = {};
     if (!close)
         return message ? message : text;
     fc_buf_append(&out, message, (size_t)(open - message));
@@ -48,7 +48,7 @@ const char *fc_row_format_message(struct fc_row_builder *builder, const char *ke
 const char *fc_row_join(struct fc_row_builder *builder, const char *first, const char *separator,
                         const char *second)
 {
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     if (!first || !second)
         return first ? first : second;
     fc_buf_text(&out, first);
@@ -59,9 +59,9 @@ const char *fc_row_join(struct fc_row_builder *builder, const char *first, const
 
 const char *fc_row_format_date(struct fc_row_builder *builder, const char *date)
 {
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     if (!date)
-        return NULL;
+        return nullptr;
     fc_locale_append_date(builder->reader->words, builder->reader->languages, fc_span_str(date),
                           &out);
     return fc_row_take_buf(builder, &out);
@@ -69,7 +69,7 @@ const char *fc_row_format_date(struct fc_row_builder *builder, const char *date)
 
 const char *fc_row_format_places(struct fc_row_builder *builder, struct fc_desc_strings places)
 {
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     for (uint32_t i = 0; i < places.count; i++) {
         const char *message = fc_row_message(builder, "place", places.items[i]);
         const struct fc_span name =
@@ -102,7 +102,7 @@ void fc_row_add_text(struct fc_row_builder *builder, const char *text)
 {
     if (text && text[0])
         fc_row_add(builder, (struct fc_row_item){.text = text,
-                                                 .href = fc_files_is_link(text) ? text : NULL});
+                                                 .href = fc_files_is_link(text) ? text : nullptr});
 }
 
 const char *fc_row_card_text(struct fc_row_builder *builder, const char *text, uint32_t more_count)

@@ -72,7 +72,7 @@ static enum fc_row_standing standing_of(const struct fc_row_builder *builder,
 /* `caveats` has a bit for each enum fc_caveat. */
 static const char *caveats_text(struct fc_row_builder *builder, unsigned caveats)
 {
-    const char *text = NULL;
+    const char *text = nullptr;
     for (unsigned i = FC_CAVEATS; i-- > 0;)
         if (caveats >> i & 1)
             text = fc_row_join(
@@ -86,7 +86,7 @@ static const char *copied_by(struct fc_row_builder *builder,
                              const struct fc_attestation_mirror *mirror)
 {
     if (!mirror->url)
-        return NULL;
+        return nullptr;
     return fc_row_format_message(builder, "attestation.mirror",
                                  mirror->keeper ? mirror->keeper : "?");
 }
@@ -96,12 +96,12 @@ static const char *mirror_text(struct fc_row_builder *builder,
                                const struct fc_attestation_mirror *mirror)
 {
     if (!mirror->url)
-        return NULL;
+        return nullptr;
     const char *text = fc_row_join(builder, copied_by(builder, mirror), " · ", mirror->url);
     return fc_row_join(builder, text, " · ",
                        mirror->checked_ms > 0
                            ? message_with_date(builder, "attestation.checked", mirror->checked_ms)
-                           : NULL);
+                           : nullptr);
 }
 
 /* Returns the warning to show beside an attestation, or NULL if it needs none. */
@@ -133,7 +133,7 @@ static const char *attestation_note(struct fc_row_builder *builder,
 {
     const char *issuer = attestation->issuer_name ? attestation->issuer_name : attestation->issuer;
     const char *note =
-        issuer ? fc_row_join(builder, message(builder, "field.issuer"), ": ", issuer) : NULL;
+        issuer ? fc_row_join(builder, message(builder, "field.issuer"), ": ", issuer) : nullptr;
     note = fc_row_join(builder, note, " · ", mirror_text(builder, &attestation->mirror));
     const bool is_current =
         fc_attestation_state(attestation, builder->reader->now_ms) == FC_ATTESTATION_CURRENT;
@@ -158,8 +158,8 @@ static struct fc_row_item attestation_item(struct fc_row_builder *builder,
 {
     const bool is_label = attestation->kind == FC_ATTESTATION_LABEL;
     struct fc_row_item item = {
-        .text = fc_row_join(builder, attestation->scheme ? attestation->scheme->name : NULL, " – ",
-                            attestation->service),
+        .text = fc_row_join(builder, attestation->scheme ? attestation->scheme->name : nullptr,
+                            " – ", attestation->service),
         .note = attestation_note(builder, attestation),
         .warning = attestation_warning(builder, attestation),
         .copied_by = copied_by(builder, &attestation->mirror),
@@ -315,7 +315,7 @@ static const char *certificate_warning(struct fc_row_builder *builder,
     case FC_VALIDITY_CURRENT:
         break;
     }
-    return NULL;
+    return nullptr;
 }
 
 static const char *certificate_note(struct fc_row_builder *builder,
@@ -323,7 +323,7 @@ static const char *certificate_note(struct fc_row_builder *builder,
 {
     const char *note = certificate->auditor ? fc_row_format_message(builder, "certificate.auditor",
                                                                     certificate->auditor)
-                                            : NULL;
+                                            : nullptr;
     if (is_current && certificate->valid_from)
         note = fc_row_join(
             builder, note, " · ",
@@ -344,7 +344,7 @@ static struct fc_row_item claim_item(struct fc_row_builder *builder,
         fc_desc_certificate_state(certificate, builder->reader->now_ms);
     struct fc_row_item item = {
         .text = certificate_name(builder, certificate),
-        .href = fc_files_is_link(certificate->url) ? certificate->url : NULL,
+        .href = fc_files_is_link(certificate->url) ? certificate->url : nullptr,
         .note = certificate_note(builder, certificate, state == FC_VALIDITY_CURRENT),
         .warning = certificate_warning(builder, certificate)};
     set_standing(builder, &item, FC_ROW_CLAIMED);
@@ -364,7 +364,7 @@ static const char *withdrawal_text(struct fc_row_builder *builder,
         builder->description->attestations, certificate->scheme, builder->reader->now_ms);
     return withdrawal && withdrawal->issuer_name
                ? fc_row_format_message(builder, "certificate.withdrawn_by", withdrawal->issuer_name)
-               : NULL;
+               : nullptr;
 }
 
 /* Only the names are shortened, so that a signer's long name cannot push the rest off the card. */
@@ -401,7 +401,7 @@ static void add_withdrawn_claim(struct fc_row_builder *builder, struct fc_row_it
 static bool add_claims(struct fc_row_builder *builder)
 {
     enum { CARD_ITEMS_MAX = 3 };
-    const char *names = NULL;
+    const char *names = nullptr;
     uint32_t current_count = 0;
     bool has_claims = false;
     for (uint32_t i = 0; i < builder->description->certificates.count; i++) {
@@ -410,7 +410,7 @@ static bool add_claims(struct fc_row_builder *builder)
         if (is_covered(builder, certificate->scheme, FC_ROW_ATTESTED))
             continue;
         const struct fc_row_item item = claim_item(builder, certificate);
-        const char *withdrawal = item.warning ? NULL : withdrawal_text(builder, certificate);
+        const char *withdrawal = item.warning ? nullptr : withdrawal_text(builder, certificate);
         has_claims = true;
         if (withdrawal) {
             add_withdrawn_claim(builder, item, withdrawal);
@@ -431,7 +431,7 @@ static bool add_claims(struct fc_row_builder *builder)
         struct fc_row_item summary = {.text = claims_text(builder, names, omitted)};
         set_standing(builder, &summary, FC_ROW_CLAIMED);
         fc_buf_append(&builder->card_items, &summary, sizeof summary);
-        add_claims_mark(builder, fc_row_card_text(builder, names, omitted), NULL);
+        add_claims_mark(builder, fc_row_card_text(builder, names, omitted), nullptr);
     }
     return has_claims;
 }

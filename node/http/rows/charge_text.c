@@ -14,23 +14,24 @@ static const char *message(const struct fc_row_builder *builder, const char *key
 
 const char *fc_row_money_text(struct fc_row_builder *builder, double amount, const char *currency)
 {
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     const bool is_percentage = currency && strcmp(currency, "%") == 0;
     fc_locale_append_money(builder->reader->words, fmin(amount, LARGEST - 1),
-                           is_percentage ? NULL : currency, &out);
+                           is_percentage ? nullptr : currency, &out);
     fc_buf_text(&out, is_percentage ? "\u00a0%" : "");
     return fc_row_take_buf(builder, &out);
 }
 
 const char *fc_row_tax_text(const struct fc_row_builder *builder, enum fc_tax tax)
 {
-    return tax == FC_TAX_UNSTATED ? NULL : fc_row_message(builder, "price.tax", fc_tax_name(tax));
+    return tax == FC_TAX_UNSTATED ? nullptr
+                                  : fc_row_message(builder, "price.tax", fc_tax_name(tax));
 }
 
 const char *fc_row_duration_text(struct fc_row_builder *builder, uint32_t count, char unit)
 {
     char duration[24];
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     (void)snprintf(duration, sizeof duration, "P%s%u%c", unit == 'H' ? "T" : "", (unsigned)count,
                    unit);
     fc_locale_append_duration(builder->reader->words, duration, &out);
@@ -59,14 +60,14 @@ static const char *counted_text(struct fc_row_builder *builder, const struct fc_
 {
     if (charge->parts.quantity == 1 || fc_price_term_gigabytes(charge->parts.term) == 0)
         return charge->unit;
-    return fc_row_join(builder, fc_row_money_text(builder, charge->parts.quantity, NULL), " ",
+    return fc_row_join(builder, fc_row_money_text(builder, charge->parts.quantity, nullptr), " ",
                        charge->parts.term->code);
 }
 
 static const char *per_period(struct fc_row_builder *builder, const char *price,
                               const struct fc_charge *charge)
 {
-    static const char *const periods[] = {"year", "month", "week", "day", "hour", NULL};
+    static const char *const periods[] = {"year", "month", "week", "day", "hour", nullptr};
     static const char period_letters[] = "YMWDH";
     const int at = fc_span_index(fc_span_str(charge->period), periods);
     if (charge->parts.periods == 1)
@@ -110,16 +111,16 @@ static const char *bound_text(struct fc_row_builder *builder, const struct fc_ch
         return fc_row_duration_text(builder, (uint32_t)fmin(bound, UINT32_MAX), 'H');
     const bool has_symbol =
         fc_price_term_gigabytes(unit) > 0 || fc_price_term_is_in(unit, "period");
-    return fc_row_join(builder, fc_row_money_text(builder, bound, NULL), " ",
-                       has_symbol ? unit->code : NULL);
+    return fc_row_join(builder, fc_row_money_text(builder, bound, nullptr), " ",
+                       has_symbol ? unit->code : nullptr);
 }
 
 static const char *tier_range_text(struct fc_row_builder *builder, const struct fc_charge *charge,
                                    const struct fc_price_tier *tier)
 {
     const bool is_of_months = charge->conditions.band.basis == FC_BAND_MONTHS;
-    const char *from = tier->from > 0 ? bound_text(builder, charge, tier->from) : NULL;
-    const char *to = isfinite(tier->to) ? bound_text(builder, charge, tier->to) : NULL;
+    const char *from = tier->from > 0 ? bound_text(builder, charge, tier->from) : nullptr;
+    const char *to = isfinite(tier->to) ? bound_text(builder, charge, tier->to) : nullptr;
     if (from && to)
         return tier->from == tier->to ? to : fc_row_join(builder, from, " – ", to);
     if (to && is_of_months)
@@ -128,18 +129,18 @@ static const char *tier_range_text(struct fc_row_builder *builder, const struct 
         return fc_row_join(builder, "≤", " ", to);
     if (from && is_of_months)
         return fc_row_format_message(builder, "price.after", from);
-    return from ? fc_row_join(builder, "≥", " ", from) : NULL;
+    return from ? fc_row_join(builder, "≥", " ", from) : nullptr;
 }
 
 static const char *tiers_text(struct fc_row_builder *builder, const struct fc_charge *charge)
 {
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     for (uint32_t i = 0; i < charge->tier_count; i++) {
         const struct fc_price_tier *tier = &charge->tiers[i];
         const char *price =
             with_unit(builder, fc_row_money_text(builder, tier->value, charge->currency), charge);
-        const char *remark = fc_row_join(builder, charge->tier_count > 1 ? tier->name : NULL, ": ",
-                                         tier_range_text(builder, charge, tier));
+        const char *remark = fc_row_join(builder, charge->tier_count > 1 ? tier->name : nullptr,
+                                         ": ", tier_range_text(builder, charge, tier));
         fc_buf_text(&out, i > 0 ? ", " : "");
         fc_buf_text(&out, in_brackets(builder, price, remark));
     }
@@ -160,7 +161,7 @@ static const char *rate_text(struct fc_row_builder *builder, const struct fc_cha
                             fc_row_money_text(builder, charge->max_value, charge->currency));
     else if (charge->is_from)
         price = fc_row_format_message(builder, "price.from", price);
-    const char *range = NULL;
+    const char *range = nullptr;
     if (charge->tier_count > 0)
         range = tier_range_text(builder, charge, charge->tiers);
     return in_brackets(builder, with_unit(builder, price, charge), range);
@@ -173,7 +174,7 @@ const char *fc_row_charge_text(struct fc_row_builder *builder, const struct fc_c
         return message(builder, "price.unknown_part");
     const char *text =
         charge->on_request ? message(builder, "price.on-request") : rate_text(builder, charge);
-    return in_brackets(builder, text, with_name ? charge->name : NULL);
+    return in_brackets(builder, text, with_name ? charge->name : nullptr);
 }
 
 /* The parts of a plan's text, in their order. */
@@ -189,7 +190,7 @@ static enum part part_of(const struct fc_charge *charge)
 /* If all that costs something has the same tax, that is said once. */
 static enum fc_tax common_tax(const struct fc_price_plan *plan)
 {
-    const struct fc_charge *first = NULL;
+    const struct fc_charge *first = nullptr;
     for (uint32_t i = 0; i < plan->count; i++) {
         const struct fc_charge *charge = plan->charges[i];
         if (!fc_charge_is_due(charge) || !fc_charge_has_cost(charge))
@@ -229,7 +230,7 @@ static void append_part(struct fc_row_builder *builder, const struct fc_price_pl
 
 const char *fc_row_plan_text(struct fc_row_builder *builder, const struct fc_price_plan *plan)
 {
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     if (fc_price_plan_is_free(plan)) {
         fc_buf_text(&out, message(builder, "price.free"));
     } else {

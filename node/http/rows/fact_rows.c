@@ -56,7 +56,7 @@ static void add_values(struct fc_row_builder *builder, struct fc_desc_values val
         const struct fc_span name =
             fc_value_name(builder->reader, builder->language, value, form, prefix);
         const bool is_link = form == FC_VALUE_LINK && fc_files_is_link(iri);
-        add_unique(builder, fc_row_copy_text(builder, name), is_link ? iri : NULL);
+        add_unique(builder, fc_row_copy_text(builder, name), is_link ? iri : nullptr);
     }
 }
 
@@ -70,12 +70,12 @@ static const char *best_text(const struct fc_row_builder *builder, struct fc_des
 {
     const struct fc_desc_text *text =
         fc_desc_text_for(texts, builder->reader->languages, builder->language);
-    return text ? text->text : NULL;
+    return text ? text->text : nullptr;
 }
 
 static const char *link_to(struct fc_row_builder *builder, const char *prefix, const char *value)
 {
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     fc_buf_text(&out, prefix);
     fc_percent_encode(fc_span_str(value), &out);
     return fc_row_take_buf(builder, &out);
@@ -91,7 +91,7 @@ static void add_texts(struct fc_row_builder *builder, struct fc_desc_texts texts
         const char *text = texts.items[i].text, *language = texts.items[i].language;
         if (language && !(best->language && strcmp(language, best->language) == 0))
             continue;
-        const char *href = NULL;
+        const char *href = nullptr;
         if (as_keywords && !strchr(text, '"'))
             href =
                 fc_row_join(builder, link_to(builder, "/search?q=keyword%3A%22", text), "", "%22");
@@ -135,13 +135,13 @@ static void fill_published(struct fc_row_builder *builder)
 {
     fc_row_add_text(builder, fc_row_format_date(builder, is_dataset(builder->description)
                                                              ? builder->description->issued
-                                                             : NULL));
+                                                             : nullptr));
 }
 
 static void fill_issued(struct fc_row_builder *builder)
 {
     fc_row_add_text(builder, fc_row_format_date(builder, is_dataset(builder->description)
-                                                             ? NULL
+                                                             ? nullptr
                                                              : builder->description->issued));
 }
 
@@ -150,23 +150,23 @@ static void fill_valid_from(struct fc_row_builder *builder)
 {
     const char *date = builder->description->valid_from;
     const bool not_yet =
-        fc_desc_period_state(date, NULL, builder->reader->now_ms) == FC_VALIDITY_NOT_YET;
+        fc_desc_period_state(date, nullptr, builder->reader->now_ms) == FC_VALIDITY_NOT_YET;
     if (date && (not_yet || !builder->description->issued))
         fc_row_add(builder,
                    (struct fc_row_item){.text = fc_row_format_date(builder, date),
                                         .warning = not_yet ? message(builder, "state.not_yet_valid")
-                                                           : NULL});
+                                                           : nullptr});
 }
 
 static void fill_valid_until(struct fc_row_builder *builder)
 {
     const char *date = builder->description->valid_until;
     const bool ended =
-        fc_desc_period_state(NULL, date, builder->reader->now_ms) == FC_VALIDITY_EXPIRED;
+        fc_desc_period_state(nullptr, date, builder->reader->now_ms) == FC_VALIDITY_EXPIRED;
     if (date)
         fc_row_add(builder, (struct fc_row_item){
                                 .text = fc_row_format_date(builder, date),
-                                .warning = ended ? message(builder, "state.expired") : NULL});
+                                .warning = ended ? message(builder, "state.expired") : nullptr});
 }
 
 /* Adds a state such as "deprecated" as a warning. `state` may be NULL. */
@@ -209,7 +209,7 @@ static void fill_periods(struct fc_row_builder *builder)
 static const char *format_angle(struct fc_row_builder *builder, double degrees,
                                 const char *hemispheres)
 {
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     fc_locale_append_number(builder->reader->words, round(fabs(degrees) * 100) / 100, &out);
     fc_buf_text(&out, "°\u00a0");
     fc_buf_append(&out, &hemispheres[degrees < 0 ? 1 : 0], 1);
@@ -231,7 +231,7 @@ static void fill_areas(struct fc_row_builder *builder)
         add_unique(builder,
                    fc_row_join(builder, format_angle_range(builder, box->south, box->north, "NS"),
                                ", ", format_angle_range(builder, box->west, box->east, "EW")),
-                   NULL);
+                   nullptr);
     }
 }
 
@@ -257,12 +257,12 @@ static void fill_creators(struct fc_row_builder *builder)
 {
     for (uint32_t i = 0; i < builder->description->creators.count; i++)
         add_unique(builder, best_text(builder, builder->description->creators.items[i].names),
-                   NULL);
+                   nullptr);
 }
 
 static void fill_version(struct fc_row_builder *builder)
 {
-    add_unique(builder, builder->description->version, NULL);
+    add_unique(builder, builder->description->version, nullptr);
 }
 
 static void fill_alternative_titles(struct fc_row_builder *builder)
@@ -277,11 +277,11 @@ static void fill_keywords(struct fc_row_builder *builder)
 
 static void fill_address(struct fc_row_builder *builder)
 {
-    add_unique(builder, builder->description->street, NULL);
+    add_unique(builder, builder->description->street, nullptr);
     add_unique(
         builder,
         fc_row_join(builder, builder->description->postcode, " ", builder->description->locality),
-        NULL);
+        nullptr);
 }
 
 /* Adds a mailto: or tel: link, whose target omits `dropped_chars`. The target is percent-encoded,
@@ -289,7 +289,7 @@ static void fill_address(struct fc_row_builder *builder)
 static void add_contact_link(struct fc_row_builder *builder, const char *scheme, const char *text,
                              const char *dropped_chars)
 {
-    struct fc_buf href = {0};
+    struct fc_buf href = {};
     if (!text)
         return;
     fc_buf_text(&href, scheme);
@@ -310,10 +310,10 @@ static void fill_contacts(struct fc_row_builder *builder)
 {
     for (uint32_t i = 0; i < builder->description->contacts.count; i++) {
         const struct fc_desc_agent *contact = &builder->description->contacts.items[i];
-        add_unique(builder, best_text(builder, contact->names), NULL);
+        add_unique(builder, best_text(builder, contact->names), nullptr);
         add_contact_link(builder, "mailto:", contact->email, "");
         add_contact_link(builder, "tel:", contact->phone, " ()-./");
-        add_unique(builder, contact->url, fc_files_is_link(contact->url) ? contact->url : NULL);
+        add_unique(builder, contact->url, fc_files_is_link(contact->url) ? contact->url : nullptr);
     }
 }
 
@@ -347,7 +347,7 @@ static void fill_endpoints(struct fc_row_builder *builder)
         const char *url = builder->description->endpoints.items[i];
         if (!is_shown_elsewhere(builder->description, url))
             add_unique(builder, url,
-                       is_dataset(builder->description) && fc_files_is_link(url) ? url : NULL);
+                       is_dataset(builder->description) && fc_files_is_link(url) ? url : nullptr);
     }
 }
 
@@ -446,13 +446,13 @@ static const char *const *key_fact_names(const struct fc_description *descriptio
 {
     static const char *const service[] = {
         "lifecycle",         "price",       "monthly",        "locations", "jurisdiction", "labels",
-        "provider_attested", "not_counted", "not_understood", "origin",    "flavours",     NULL};
+        "provider_attested", "not_counted", "not_understood", "origin",    "flavours",     nullptr};
     static const char *const licensed[] = {"lifecycle", "license",   "access_rights", "modified",
                                            "published", "frequency", "period",        "coverage",
-                                           "price",     NULL};
+                                           "price",     nullptr};
     static const char *const unlicensed[] = {"lifecycle",     "license",  "terms",     "rights",
                                              "access_rights", "modified", "published", "frequency",
-                                             "period",        "coverage", "price",     NULL};
+                                             "period",        "coverage", "price",     nullptr};
     if (!is_dataset(description))
         return service;
     return description->licenses.count > 0 ? licensed : unlicensed;
@@ -461,7 +461,7 @@ static const char *const *key_fact_names(const struct fc_description *descriptio
 /* Copies the buffer into the arena and clears it. Returns NULL if it is empty or memory ran out. */
 static const void *move_to_arena(struct fc_row_builder *builder, struct fc_buf *items)
 {
-    void *copy = items->len > 0 ? fc_arena_alloc(builder->arena, items->len) : NULL;
+    void *copy = items->len > 0 ? fc_arena_alloc(builder->arena, items->len) : nullptr;
     builder->failed |= items->failed || (items->len > 0 && !copy);
     if (copy)
         memcpy(copy, items->data, items->len);
@@ -482,7 +482,7 @@ static void end_row(struct fc_row_builder *builder, struct fc_fact_row row,
     row.source_count = (uint32_t)(builder->sources.len / sizeof *row.sources);
     row.sources = move_to_arena(builder, &builder->sources);
     row.basis = builder->basis;
-    builder->basis = NULL;
+    builder->basis = nullptr;
     row.card.items = (const char *const *)move_to_arena(builder, &builder->card);
     row.label = fc_row_message(builder, "field", row.name);
     if (row.count > 0 && !builder->failed)
@@ -540,7 +540,7 @@ static enum fc_err build_rows(const struct fc_description *description, const st
                               const struct fc_row_reader *reader, bool for_card,
                               struct fc_fact_rows *out)
 {
-    *out = (struct fc_fact_rows){0};
+    *out = (struct fc_fact_rows){};
     struct fc_row_builder builder = {.description = description,
                                      .language = description->language,
                                      .feed = feed,
@@ -587,7 +587,7 @@ enum fc_err fc_fact_rows_of_entry(const struct fc_description *description,
                                   const struct fc_row_reader *reader, bool for_card,
                                   struct fc_fact_rows *out)
 {
-    return build_rows(description, NULL, reader, for_card, out);
+    return build_rows(description, nullptr, reader, for_card, out);
 }
 
 enum fc_err fc_fact_rows_in_feed(const struct fc_description *description,
@@ -602,7 +602,7 @@ enum fc_err fc_fact_rows_of_participant(struct fc_attestations attestations,
                                         struct fc_fact_rows *out)
 {
     const struct fc_description description = {.attestations = attestations};
-    *out = (struct fc_fact_rows){0};
+    *out = (struct fc_fact_rows){};
     struct fc_row_builder builder = {
         .description = &description, .reader = reader, .arena = &out->arena};
     struct fc_fact_row *list = fc_arena_alloc(&out->arena, sizeof *list);
@@ -620,7 +620,7 @@ enum fc_err fc_fact_rows_of_file(const struct fc_desc_distribution *file, const 
                                  const struct fc_row_reader *reader, struct fc_fact_rows *out)
 {
     enum { FILE_ROWS = 5 };
-    *out = (struct fc_fact_rows){0};
+    *out = (struct fc_fact_rows){};
     struct fc_row_builder builder = {.language = language, .reader = reader, .arena = &out->arena};
     struct fc_fact_row *list = fc_arena_alloc(&out->arena, FILE_ROWS * sizeof *list);
     if (!list)
@@ -629,7 +629,7 @@ enum fc_err fc_fact_rows_of_file(const struct fc_desc_distribution *file, const 
 
     add_lifecycle(&builder, file->lifecycle);
     end_row(&builder, (struct fc_fact_row){.name = "lifecycle"}, list, &out->count);
-    add_values(&builder, file->formats, FC_VALUE_FORMAT, NULL);
+    add_values(&builder, file->formats, FC_VALUE_FORMAT, nullptr);
     end_row(&builder, (struct fc_fact_row){.name = "formats", .layout = FC_ROW_TAGS}, list,
             &out->count);
     add_values(&builder, file->licenses, FC_VALUE_LINK, "license");
@@ -647,5 +647,5 @@ enum fc_err fc_fact_rows_of_file(const struct fc_desc_distribution *file, const 
 void fc_fact_rows_finish(struct fc_fact_rows *rows)
 {
     fc_arena_finish(&rows->arena);
-    *rows = (struct fc_fact_rows){0};
+    *rows = (struct fc_fact_rows){};
 }

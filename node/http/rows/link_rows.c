@@ -8,7 +8,7 @@ void fc_row_assembled_from(struct fc_row_builder *builder)
     const struct fc_desc_strings keys = builder->description->assembled_from;
     for (uint32_t i = 0; i < keys.count; i++) {
         const char *path =
-            builder->feed ? fc_row_entry_path(builder, builder->feed, keys.items[i]) : NULL;
+            builder->feed ? fc_row_entry_path(builder, builder->feed, keys.items[i]) : nullptr;
         fc_row_add(builder, (struct fc_row_item){.text = keys.items[i], .href = path});
     }
 }

@@ -34,7 +34,7 @@ static bool has_value(const struct fc_description *description, enum fc_attribut
 static const char *range_text(struct fc_row_builder *builder, enum fc_attribute attribute)
 {
     const struct fc_description *description = builder->description;
-    const struct fc_attribute_value *least = NULL, *most = NULL;
+    const struct fc_attribute_value *least = nullptr, *most = nullptr;
     if (description->attributes && description->attributes->of[attribute].is_known)
         return fc_row_attribute_text(builder, attribute, &description->attributes->of[attribute]);
     /* Codes have no range, so flavours that differ in one give none. */
@@ -43,14 +43,14 @@ static const char *range_text(struct fc_row_builder *builder, enum fc_attribute 
         const struct fc_attribute_value *value = &description->flavours[i].values.of[attribute];
         if (value->is_known && least && !is_quantity && attribute != FC_ATTRIBUTE_GPU &&
             strcmp(value->code, least->code) != 0)
-            return NULL;
+            return nullptr;
         if (value->is_known && (!least || value->steps < least->steps))
             least = value;
         if (value->is_known && (!most || value->steps > most->steps))
             most = value;
     }
     if (!least || !most)
-        return NULL;
+        return nullptr;
     if (least->steps == most->steps)
         return fc_row_attribute_text(builder, attribute, most);
     return fc_row_join(builder, fc_row_attribute_text(builder, attribute, least), " – ",
@@ -63,7 +63,7 @@ static struct fc_row_item gpu_cell(struct fc_row_builder *builder)
     const struct fc_attribute_values *values = builder->description->attributes;
     const bool has_none = values && values->of[FC_ATTRIBUTE_GPUS].is_known &&
                           values->of[FC_ATTRIBUTE_GPUS].steps == 0;
-    const char *count = has_none ? NULL : range_text(builder, FC_ATTRIBUTE_GPUS);
+    const char *count = has_none ? nullptr : range_text(builder, FC_ATTRIBUTE_GPUS);
     const char *model = range_text(builder, FC_ATTRIBUTE_GPU);
     const char *memory = range_text(builder, FC_ATTRIBUTE_GPU_MEMORY);
     if (!model)
@@ -86,7 +86,7 @@ static struct fc_row_item disk_cell(struct fc_row_builder *builder)
 static const char *towns_text(struct fc_row_builder *builder, uint32_t count_max)
 {
     const struct fc_description *description = builder->description;
-    const char *towns = NULL;
+    const char *towns = nullptr;
     for (uint32_t i = 0; i < description->site_count && i < count_max; i++)
         if (description->sites[i].country)
             towns = fc_row_join(builder, towns, ", ", description->sites[i].town);
@@ -100,7 +100,7 @@ static const char *brief_site_text(struct fc_row_builder *builder, const char *p
 {
     enum { CODES_MAX = 3 };
     const struct fc_desc_strings hosting = builder->description->hosting;
-    const char *town = towns_text(builder, 1), *codes = NULL;
+    const char *town = towns_text(builder, 1), *codes = nullptr;
     for (uint32_t i = 0; i < hosting.count && i < CODES_MAX; i++)
         codes = fc_row_join(builder, codes, ", ", hosting.items[i]);
     if (hosting.count > CODES_MAX)
@@ -116,7 +116,7 @@ static struct fc_row_item site_cell(struct fc_row_builder *builder)
 {
     enum { TOWNS_IN_CELL = 3 };
     const struct fc_description *description = builder->description;
-    const char *towns = towns_text(builder, TOWNS_IN_CELL), *places = NULL;
+    const char *towns = towns_text(builder, TOWNS_IN_CELL), *places = nullptr;
     if (description->hosting.count > 0)
         places = fc_row_card_text(builder, fc_row_format_places(builder, description->hosting), 0);
     struct fc_row_item cell = {.text = places, .brief = brief_site_text(builder, places)};
@@ -151,7 +151,7 @@ static void add_hardware_marks(struct fc_row_builder *builder)
         add_text_mark(builder, "RISC-V");
     if (has_value(description, FC_ATTRIBUTE_DEDICATED_CPU, "no"))
         add_text_mark(builder, message(builder, "machines.shared_cores"));
-    if (has_value(description, FC_ATTRIBUTE_DISK, NULL))
+    if (has_value(description, FC_ATTRIBUTE_DISK, nullptr))
         add_text_mark(builder, message(builder, "machines.no_disk_mark"));
 }
 

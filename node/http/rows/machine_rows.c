@@ -15,12 +15,12 @@ static const char *quantity_text(struct fc_row_builder *builder, enum fc_attribu
     const double amount = value->steps / fc_attribute_steps_per_unit(attribute);
     /* Half a GPU is 0.5, and not 0.50 as money would be. */
     if (attribute == FC_ATTRIBUTE_GPUS && amount < 1) {
-        struct fc_buf out = {0};
+        struct fc_buf out = {};
         fc_locale_append_number(builder->reader->words, amount, &out);
         return fc_row_take_buf(builder, &out);
     }
-    return fc_row_join(builder, fc_row_money_text(builder, amount, NULL), " ",
-                       symbol[0] ? symbol : NULL);
+    return fc_row_join(builder, fc_row_money_text(builder, amount, nullptr), " ",
+                       symbol[0] ? symbol : nullptr);
 }
 
 const char *fc_row_attribute_text(struct fc_row_builder *builder, enum fc_attribute attribute,
@@ -59,14 +59,14 @@ void fc_row_flavours(struct fc_row_builder *builder)
     const struct fc_description *description = builder->description;
     for (uint32_t i = 0; i < description->flavour_count; i++) {
         const struct fc_desc_flavour *flavour = &description->flavours[i];
-        const char *text = NULL;
+        const char *text = nullptr;
         for (unsigned k = 0; k < FC_ATTRIBUTES; k++)
             if (flavour->values.of[k].is_known)
                 text = fc_row_join(builder, text, " · ",
                                    labelled(builder, (enum fc_attribute)k, &flavour->values.of[k]));
         if (text || flavour->name)
             fc_row_add(builder, (struct fc_row_item){.text = text ? text : flavour->name,
-                                                     .note = text ? flavour->name : NULL});
+                                                     .note = text ? flavour->name : nullptr});
         if (i == 0 && text)
             fc_row_add_card(builder, text, description->flavour_count - 1);
     }

@@ -103,7 +103,7 @@ const char *fc_machine_summary_footnote(const struct fc_machine_summary *summary
     for (size_t i = 0; i < remark_count(summary); i++)
         if (!is_shared(summary, remark_at(summary, i)) && ++count == number)
             return remark_at(summary, i)->text;
-    return NULL;
+    return nullptr;
 }
 
 void fc_machine_summary_finish(struct fc_machine_summary *summary)

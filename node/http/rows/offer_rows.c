@@ -23,21 +23,22 @@ enum { TOWNS_SHOWN = 100 };
 void fc_row_hosting(struct fc_row_builder *builder)
 {
     const struct fc_description *description = builder->description;
-    const char *places =
-        description->hosting.count > 0 ? fc_row_format_places(builder, description->hosting) : NULL;
+    const char *places = description->hosting.count > 0
+                             ? fc_row_format_places(builder, description->hosting)
+                             : nullptr;
     const char *codes = description->site_codes.count > 0
                             ? fc_row_format_places(builder, description->site_codes)
-                            : NULL;
+                            : nullptr;
     const char *warning =
-        description->hosting_incomplete ? message(builder, "hosting.incomplete") : NULL;
+        description->hosting_incomplete ? message(builder, "hosting.incomplete") : nullptr;
     if (!places && !codes)
         return;
     fc_row_add(builder,
                (struct fc_row_item){
                    .text = places,
-                   .note = codes ? fc_row_format_message(builder, "hosting.sites", codes) : NULL,
+                   .note = codes ? fc_row_format_message(builder, "hosting.sites", codes) : nullptr,
                    .warning = warning});
-    const char *towns = NULL;
+    const char *towns = nullptr;
     for (uint32_t i = 0; i < description->site_count && i < TOWNS_SHOWN; i++)
         if (description->sites[i].country)
             towns = fc_row_join(builder, towns, ", ", description->sites[i].town);
@@ -78,12 +79,12 @@ static void add_jurisdictions_of_role(struct fc_row_builder *builder, unsigned r
         const char *country =
             jurisdiction->country
                 ? fc_row_format_places(builder, (struct fc_desc_strings){&jurisdiction->country, 1})
-                : NULL;
+                : nullptr;
         fc_row_add(builder,
                    (struct fc_row_item){
                        .text = fc_row_join(builder, role_label(builder, role), ": ", country),
                        .note = jurisdiction->party,
-                       .warning = country ? NULL : message(builder, "jurisdiction.unknown")});
+                       .warning = country ? nullptr : message(builder, "jurisdiction.unknown")});
     }
 }
 
@@ -131,11 +132,11 @@ static void add_countries_to_card(struct fc_row_builder *builder)
 /* Returns "Not stated: ..." for the roles in the bit mask, or NULL if the mask is empty. */
 static const char *unstated_text(struct fc_row_builder *builder, unsigned roles)
 {
-    const char *names = NULL;
+    const char *names = nullptr;
     for (unsigned role = 0; role < FC_JURISDICTION_ROLES; role++)
         if (roles & (1U << role))
             names = fc_row_join(builder, names, ", ", role_label(builder, role));
-    return names ? fc_row_format_message(builder, "jurisdiction.unstated", names) : NULL;
+    return names ? fc_row_format_message(builder, "jurisdiction.unstated", names) : nullptr;
 }
 
 void fc_row_jurisdictions(struct fc_row_builder *builder)
@@ -187,7 +188,7 @@ void fc_row_exit_terms(struct fc_row_builder *builder)
         const char *label =
             fc_row_message(builder, "exit", fc_exit_term_name((enum fc_exit_term)term));
         const struct fc_desc_strings values = builder->description->exit_terms[term];
-        struct fc_buf texts = {0};
+        struct fc_buf texts = {};
         for (uint32_t i = 0; i < values.count; i++) {
             if (fc_files_is_link(values.items[i])) {
                 fc_row_add(builder, (struct fc_row_item){.text = label, .href = values.items[i]});

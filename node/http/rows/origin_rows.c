@@ -15,7 +15,7 @@ static bool is_copy(const struct fc_description *description)
 const char *fc_row_stated_by(struct fc_row_builder *builder)
 {
     const struct fc_provenance *provenance = builder->description->provenance;
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     /* A document that is not stored has no signer, and may yet become a copy. */
     if (!provenance)
         return fc_word(builder->reader->words, "standing.claimed");
@@ -48,12 +48,12 @@ static void add_sources(struct fc_row_builder *builder, const struct fc_cited_so
 {
     for (uint32_t i = 0; i < cited->urls.count; i++) {
         const char *url = cited->urls.items[i];
-        add_source(builder, url, fc_files_is_link(url) ? url : NULL);
+        add_source(builder, url, fc_files_is_link(url) ? url : nullptr);
     }
     /* The entry's own date has a row already. */
     if (cited->modified && (cited->key || cited->urls.count > 0)) {
         const char *date = fc_row_format_date(builder, cited->modified);
-        add_source(builder, fc_row_format_message(builder, "card.modified", date), NULL);
+        add_source(builder, fc_row_format_message(builder, "card.modified", date), nullptr);
     }
 }
 
@@ -94,7 +94,7 @@ void fc_row_cite(struct fc_row_builder *builder)
 static const char *fill_in(struct fc_row_builder *builder, const char *key,
                            const struct fc_provenance *provenance)
 {
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     for (struct fc_span rest = fc_span_str(fc_word(builder->reader->words, key)); rest.len > 0;) {
         fc_buf_put(&out, fc_span_take(&rest, '{'));
         const struct fc_span name = fc_span_take(&rest, '}');
@@ -110,7 +110,7 @@ static const char *checked_text(struct fc_row_builder *builder, struct fc_list_c
 {
     char date[FC_DATE_TEXT_BYTES];
     if (check.checked_ms == 0)
-        return NULL;
+        return nullptr;
     fc_date_text(check.checked_ms, date)[strlen("2026-03-01")] = '\0';
     const char *day = fc_row_copy_text(builder, fc_span_str(date));
     return fc_row_format_message(builder, check.is_import ? "list.imported" : "list.checked",
@@ -122,7 +122,7 @@ struct fc_row_item fc_row_origin_item(struct fc_row_builder *builder)
 {
     const struct fc_description *description = builder->description;
     const struct fc_provenance *provenance = description->provenance;
-    struct fc_row_item item = {0};
+    struct fc_row_item item = {};
     if (!provenance)
         return item;
     const bool is_own = provenance->origin == FC_OFFER_OWN;
@@ -133,7 +133,7 @@ struct fc_row_item fc_row_origin_item(struct fc_row_builder *builder)
     else if (provenance->origin == FC_OFFER_COPY && strcmp(description->kind, "service") == 0)
         item.text = fc_row_stated_by(builder);
     if (description->list &&
-        fc_list_state(provenance->list.check, builder->reader->now_ms, NULL) == FC_LIST_STALE)
+        fc_list_state(provenance->list.check, builder->reader->now_ms, nullptr) == FC_LIST_STALE)
         item.warning = fc_word(builder->reader->words, "list.stale");
     return item;
 }

@@ -7,7 +7,7 @@
 
 const char *fc_row_standing_name(enum fc_row_standing standing)
 {
-    static const char *const names[] = {NULL,     "attested", "provider", "claimed",
+    static const char *const names[] = {nullptr,  "attested", "provider", "claimed",
                                         "future", "ended",    "invalid"};
     return names[standing];
 }
@@ -62,7 +62,7 @@ static void put_items(struct fc_json *json, const char *key, const struct fc_row
         return;
     fc_json_array(json, key);
     for (uint32_t i = 0; i < count; i++)
-        put_item(json, NULL, &items[i]);
+        put_item(json, nullptr, &items[i]);
     fc_json_end(json);
 }
 
@@ -72,7 +72,7 @@ static void put_texts(struct fc_json *json, const char *key, struct fc_desc_stri
         return;
     fc_json_array(json, key);
     for (uint32_t i = 0; i < texts.count; i++)
-        fc_json_text(json, NULL, texts.items[i]);
+        fc_json_text(json, nullptr, texts.items[i]);
     fc_json_end(json);
 }
 
@@ -80,7 +80,7 @@ static void put_row(struct fc_json *json, const struct fc_fact_row *row)
 {
     static const char *const sections[] = {"key", "details", "party", "access"};
     static const char *const layouts[] = {"lines", "list", "tags", "codes"};
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "name", row->name);
     fc_json_text(json, "label", row->label);
     fc_json_text(json, "section", sections[row->section]);
@@ -90,7 +90,7 @@ static void put_row(struct fc_json *json, const struct fc_fact_row *row)
     fc_json_array(json, "items");
     for (uint32_t i = 0; i < row->count; i++)
         if (fc_row_item_is_visible(&row->items[i]))
-            put_item(json, NULL, &row->items[i]);
+            put_item(json, nullptr, &row->items[i]);
     fc_json_end(json);
     put_items(json, "sources", row->sources, row->source_count);
     put_items(json, "card_items", row->card_items, row->card_item_count);
@@ -149,7 +149,7 @@ static void print_row(const struct fc_fact_row *row, FILE *out)
     for (uint32_t i = 0; i < row->count; i++) {
         const struct fc_row_item *item = &row->items[i];
         /* If the text is itself the URL, both members point to the same string. Print it once. */
-        const char *href = item->href != item->text ? item->href : NULL;
+        const char *href = item->href != item->text ? item->href : nullptr;
         const char *const texts[] = {item->standing_text, item->text, item->warning,
                                      item->note,          href,       item->evidence.key};
         /* An item with codes is printed as those codes, one per line, instead of its texts. */

@@ -17,7 +17,7 @@ static bool is_one_of(const char *text, const char *const *words)
 
 static const char *purposes_of(struct fc_row_builder *builder, struct fc_desc_strings codes)
 {
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     for (uint32_t i = 0; i < codes.count; i++) {
         const char *name = fc_row_message(builder, "purpose", codes.items[i]);
         fc_buf_text(&out, i > 0 ? ", " : "");
@@ -34,7 +34,7 @@ static const char *formula_of(struct fc_row_builder *builder,
                                            {"lteq", "≤"},    {"gt", ">"},      {"gteq", "≥"},
                                            {"isAnyOf", "="}, {"isNoneOf", "≠"}};
     const char *relation = constraint->relation;
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++)
         if (strcmp(constraint->relation, signs[i][0]) == 0)
             relation = signs[i][1];
@@ -53,8 +53,8 @@ static const char *simple_constraint_text(struct fc_row_builder *builder,
                                           const struct fc_desc_constraint *constraint,
                                           bool is_permission)
 {
-    static const char *const within[] = {"eq", "isA", "isAnyOf", "isPartOf", NULL};
-    static const char *const before[] = {"lt", "lteq", NULL};
+    static const char *const within[] = {"eq", "isA", "isAnyOf", "isPartOf", nullptr};
+    static const char *const before[] = {"lt", "lteq", nullptr};
     if (!is_permission || constraint->right.count == 0)
         return formula_of(builder, constraint);
     if (strcmp(constraint->left, "spatial") == 0 && is_one_of(constraint->relation, within))
@@ -107,7 +107,7 @@ static const char *rule_text(struct fc_row_builder *builder, const struct fc_des
             fc_row_format_message(builder, fc_row_join(builder, kind, "_", "other"), rule->action);
     if (rule->constraint.count == 0)
         return action;
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     put_constraint(builder, &rule->constraint, is_permission, false, &out);
     const char *constraint = fc_row_take_buf(builder, &out);
     return action ? fc_row_join(builder, fc_row_join(builder, action, " (", constraint), "", ")")

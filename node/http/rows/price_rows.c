@@ -31,7 +31,7 @@ static const char *dated(struct fc_row_builder *builder, const char *key, int32_
 static const char *places_text(struct fc_row_builder *builder, struct fc_price_places places)
 {
     if (places.count == 0)
-        return NULL;
+        return nullptr;
     return fc_row_format_places(builder, (struct fc_desc_strings){places.items, places.count});
 }
 
@@ -45,7 +45,7 @@ static const char *term_text(struct fc_row_builder *builder, uint32_t months)
 static const char *options_text(struct fc_row_builder *builder, const struct fc_price_plan *plan)
 {
     enum { SHOWN = 8 };
-    const char *shown[SHOWN], *all = NULL;
+    const char *shown[SHOWN], *all = nullptr;
     size_t count = 0;
     for (uint32_t i = 0; i < plan->count && count < SHOWN; i++) {
         const struct fc_price_conditions *conditions = &plan->charges[i]->conditions;
@@ -68,14 +68,14 @@ static const char *conditions_text(struct fc_row_builder *builder, const struct 
     const uint32_t months = fc_price_plan_min_term(plan);
     const bool ends_later = plan->days.last < INT32_MAX && plan->days.last >= today;
     const char *const parts[] = {
-        fc_price_plan_is_trial(plan) ? message(builder, "price.trial") : NULL,
-        fc_price_plan_is_interruptible(plan) ? message(builder, "price.interruptible") : NULL,
+        fc_price_plan_is_trial(plan) ? message(builder, "price.trial") : nullptr,
+        fc_price_plan_is_interruptible(plan) ? message(builder, "price.interruptible") : nullptr,
         options_text(builder, plan),
         places_text(builder, plan->places),
-        months > 0 ? term_text(builder, months) : NULL,
-        ends_later ? dated(builder, "rule.until", plan->days.last) : NULL,
+        months > 0 ? term_text(builder, months) : nullptr,
+        ends_later ? dated(builder, "rule.until", plan->days.last) : nullptr,
     };
-    const char *text = NULL;
+    const char *text = nullptr;
     for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
         text = fc_row_join(builder, text, " · ", parts[i]);
     return text;
@@ -87,7 +87,7 @@ static const char *name_of(const struct fc_price_plan *plan)
         return plan->name;
     const struct fc_charge *charge = plan->charges[0];
     if (fc_price_compare_texts(charge->name, charge->conditions.option) == 0)
-        return NULL;
+        return nullptr;
     return charge->name;
 }
 
@@ -171,24 +171,24 @@ static const char *assumption_text(struct fc_row_builder *builder, enum fc_assum
     if (assumption == FC_ASSUMES_HOURS)
         return fc_row_duration_text(builder, FC_HOURS_PER_MONTH, 'H');
     if (assumption == FC_ASSUMES_STORAGE)
-        return fc_row_join(builder, fc_row_money_text(builder, FC_MONTHLY_GIGABYTES, NULL), " ",
+        return fc_row_join(builder, fc_row_money_text(builder, FC_MONTHLY_GIGABYTES, nullptr), " ",
                            "GB");
     return message(builder, keys[assumption]);
 }
 
 static const char *assumed_text(struct fc_row_builder *builder, const struct fc_monthly *monthly)
 {
-    const char *list = NULL;
+    const char *list = nullptr;
     for (unsigned i = 0; i < FC_ASSUMPTIONS; i++)
         if (monthly->assumptions >> i & 1)
             list =
                 fc_row_join(builder, list, ", ", assumption_text(builder, (enum fc_assumption)i));
-    return list ? fc_row_format_message(builder, "monthly.assumes", list) : NULL;
+    return list ? fc_row_format_message(builder, "monthly.assumes", list) : nullptr;
 }
 
 static const char *excluded_text(struct fc_row_builder *builder, const struct fc_monthly *monthly)
 {
-    struct fc_buf list = {0};
+    struct fc_buf list = {};
     for (uint32_t i = 0; monthly->plan && i < monthly->plan->count; i++) {
         if (!fc_monthly_excludes(monthly, monthly->plan->charges[i]))
             continue;
@@ -196,7 +196,7 @@ static const char *excluded_text(struct fc_row_builder *builder, const struct fc
         fc_buf_text(&list, fc_row_charge_text(builder, monthly->plan->charges[i], true));
     }
     const char *text = fc_row_take_buf(builder, &list);
-    return text[0] ? fc_row_format_message(builder, "monthly.excludes", text) : NULL;
+    return text[0] ? fc_row_format_message(builder, "monthly.excludes", text) : nullptr;
 }
 
 /* Whether the price's card already shows the figure: that of a plan with one monthly charge. */
@@ -220,9 +220,9 @@ static struct fc_row_item monthly_item(struct fc_row_builder *builder, struct fc
 {
     const char *text = fc_row_join(builder, amount, " ", fc_row_tax_text(builder, monthly.tax));
     const char *const remarks[] = {
-        monthly.min_term_months > 1 ? term_text(builder, monthly.min_term_months) : NULL,
+        monthly.min_term_months > 1 ? term_text(builder, monthly.min_term_months) : nullptr,
         assumed_text(builder, &monthly), excluded_text(builder, &monthly)};
-    const char *note = NULL;
+    const char *note = nullptr;
     for (size_t i = 0; i < sizeof remarks / sizeof remarks[0]; i++)
         note = fc_row_join(builder, note, " · ", remarks[i]);
     return (struct fc_row_item){.text = text, .note = note};
@@ -244,7 +244,7 @@ struct converted {
 
 static const char *rate_text(struct fc_row_builder *builder, double rate)
 {
-    struct fc_buf number = {0};
+    struct fc_buf number = {};
     fc_locale_append_number(builder->reader->words, rate, &number);
     const int32_t day = fc_day_of(builder->reader->exchange->date_ms);
     return fc_row_join(
@@ -260,7 +260,7 @@ static struct converted convert(struct fc_row_builder *builder, const struct fc_
         cost = *reader->converted;
     else if (!reader->conversion || monthly->cents == 0 ||
              !fc_conversion_cost(reader->conversion, monthly->currency, monthly->cents, &cost))
-        return (struct converted){0};
+        return (struct converted){};
     const char *source =
         fc_row_format_message(builder, "monthly.rate_signer", reader->exchange->participant_name);
     if (reader->exchange->rates.sender[0])
@@ -277,7 +277,7 @@ static struct converted convert(struct fc_row_builder *builder, const struct fc_
 /* Returns "≈ €137.62 (USD 159.87, rate 1.1617 of 28 May 2026)". */
 static const char *converted_text(struct fc_row_builder *builder, const struct converted *converted)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     fc_buf_format(&text, "%s (%s, %s)", converted->figure, converted->original, converted->rate);
     return fc_row_take_buf(builder, &text);
 }
@@ -287,7 +287,7 @@ static const char *aligned_text(struct fc_row_builder *builder, const struct fc_
                                 const struct converted *converted, double divisor)
 {
     struct fc_converted_cost cost = {.cents = monthly->cents, .currency = monthly->currency};
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     if (monthly->cents == 0)
         return message(builder, "price.free");
     if (converted->figure) {
@@ -307,7 +307,7 @@ static struct fc_row_item monthly_cell(struct fc_row_builder *builder, struct fc
     cell.brief = aligned_text(builder, &monthly, converted, 1);
     if (!converted->figure)
         return cell;
-    struct fc_buf footnote = {0};
+    struct fc_buf footnote = {};
     fc_buf_format(&footnote, "≈ %s: %s · %s", monthly.currency, converted->rate, converted->source);
     cell.note = fc_row_join(builder, converted->original, " · ", cell.note);
     cell.footnote = fc_row_take_buf(builder, &footnote);
@@ -322,7 +322,7 @@ static struct fc_row_item unit_cost_cell(struct fc_row_builder *builder,
 {
     const struct fc_attribute_values *values = builder->description->attributes;
     if (!values || !values->of[attribute].is_known || values->of[attribute].steps == 0)
-        return (struct fc_row_item){0};
+        return (struct fc_row_item){};
     const double units = values->of[attribute].steps / fc_attribute_steps_per_unit(attribute);
     return (struct fc_row_item){.text = aligned_text(builder, monthly, converted, units)};
 }

@@ -9,7 +9,7 @@
 const struct fc_row_reader *fc_request_reader(struct fc_http_call *call,
                                               struct fc_request_reader *out)
 {
-    struct fc_span requested = {0};
+    struct fc_span requested = {};
     (void)fc_http_query(call, "lang", &requested);
     fc_languages_read(requested, fc_http_header(call, "Accept-Language"), out->languages);
     out->reader = (struct fc_row_reader){fc_words_choose(out->languages), out->languages,
@@ -104,7 +104,7 @@ enum fc_err fc_hit_rows_read(const struct fc_readable *readable, const struct fc
     /* `hit->view` is 0 for a public entry. A restricted offer is in a private view, which is a
      * separate replica with decrypted entries. `hit->view` is then that view's index plus 1. */
     struct fc_replica *replica = hit->view > 0 ? readable->views[hit->view - 1] : readable->replica;
-    *out = (struct fc_hit_rows){0};
+    *out = (struct fc_hit_rows){};
     if (!has_card_rows(hit))
         return FC_OK;
     enum fc_err err = fc_replica_content(replica, &hit->participant, &hit->key_hash, &out->content);
@@ -116,8 +116,8 @@ enum fc_err fc_hit_rows_read(const struct fc_readable *readable, const struct fc
     const struct fc_document_extras extras = fc_offer_extras_view(&out->extras);
     /* Parse the document and extract its description, `about`. */
     if (err == FC_OK)
-        err = fc_document_index_cached(NULL, fc_buf_span(&out->content), &extras, &out->document,
-                                       NULL, NULL);
+        err = fc_document_index_cached(nullptr, fc_buf_span(&out->content), &extras, &out->document,
+                                       nullptr, nullptr);
     if (err == FC_OK)
         err = fc_fact_rows_of_entry(&out->document.about, &searcher, true, &out->rows);
     if (err == FC_OK && hit->more > 0)
@@ -145,8 +145,8 @@ void fc_hit_rows_finish(struct fc_hit_rows *rows)
 enum fc_err fc_holder_rows_read(struct fc_replica *replica, const struct fc_hash *participant,
                                 const struct fc_row_reader *reader, struct fc_holder_rows *out)
 {
-    struct fc_buf packed = {0};
-    *out = (struct fc_holder_rows){0};
+    struct fc_buf packed = {};
+    *out = (struct fc_holder_rows){};
     enum fc_err err = fc_offer_holder_attestations(replica, participant, &packed);
     if (err == FC_OK)
         err = fc_attestations_unpack(fc_buf_span(&packed), &out->arena, &out->attestations);
@@ -182,7 +182,7 @@ enum fc_err fc_description_with_rows_json(struct fc_json *json, const struct fc_
                                           const struct fc_hash *participant, struct fc_files files,
                                           const struct fc_row_reader *reader)
 {
-    struct fc_fact_rows rows = {0};
+    struct fc_fact_rows rows = {};
     if (reader)
         fc_files_with_rows(&files, reader);
     enum fc_err err = fc_show_description_json(json, document, files);

@@ -15,8 +15,8 @@
 /* Returns a URL's fragment or last path segment, and any other text unchanged. */
 static const char *last_segment(const char *text)
 {
-    const char *last = fc_files_is_link(text) ? strrchr(text, '/') : NULL;
-    const char *fragment = last ? strrchr(last, '#') : NULL;
+    const char *last = fc_files_is_link(text) ? strrchr(text, '/') : nullptr;
+    const char *fragment = last ? strrchr(last, '#') : nullptr;
     if (fragment)
         return fragment + 1;
     return last ? last + 1 : text;
@@ -70,7 +70,7 @@ struct fc_span fc_value_place_name(const struct fc_words *words, struct fc_span 
 static struct fc_span place_name(const struct fc_words *words, const struct fc_desc_value *place,
                                  const char *name)
 {
-    const char *first_label = place->labels.count > 0 ? place->labels.items[0].text : NULL;
+    const char *first_label = place->labels.count > 0 ? place->labels.items[0].text : nullptr;
     if (first_label && strlen(first_label) == 2 && fc_ascii_upper(first_label[0]) &&
         fc_ascii_upper(first_label[1]))
         name = first_label;
@@ -110,7 +110,7 @@ struct fc_span fc_value_name(const struct fc_row_reader *reader, const char *lan
     const char *name = fc_desc_value_name(value, reader->languages, language);
     if (!name)
         return fc_span_str("");
-    const char *message = prefix ? translate_code(words, prefix, value, name) : NULL;
+    const char *message = prefix ? translate_code(words, prefix, value, name) : nullptr;
 
     if (form == FC_VALUE_PLACE)
         return place_name(words, value, name);

@@ -194,7 +194,7 @@ bool fc_http_may_read(struct fc_http_call *call)
 
 static void redirect_to_sign_in(struct fc_http_call *call)
 {
-    struct fc_buf location = {0};
+    struct fc_buf location = {};
     fc_buf_text(&location, "/account?next=");
     fc_percent_encode(call->path.len < RETURN_URL_BYTES ? call->path : fc_span_str("/"), &location);
     if (call->query.len > 0 && call->query.len < RETURN_URL_BYTES) {
@@ -279,7 +279,7 @@ bool fc_http_may_continue(struct fc_http_call *call)
     /* Check the credentials against the current time, not the time at which the request began. */
     const uint64_t request_ms = call->now_ms;
     call->now_ms = fc_clock_wall_ms();
-    call->identity = (struct fc_identity){0};
+    call->identity = (struct fc_identity){};
     check_reader(call, false);
     call->now_ms = request_ms;
     return call->outcome != FC_HTTP_REPLY;
@@ -333,7 +333,7 @@ static void identify_for_restricted_offers(struct fc_http_call *call)
  * if they pass. */
 static void resume_after_key_refresh(struct fc_http_call *call)
 {
-    call->identity = (struct fc_identity){0};
+    call->identity = (struct fc_identity){};
     fc_http_check_access(call);
     identify_for_restricted_offers(call);
     fc_http_check_write_query(call);
@@ -348,7 +348,7 @@ void fc_http_enter(struct fc_http_call *call)
          * or the ledger may have changed. So the right to read is checked again, in the snapshot of
          * the replica that the handler will use. */
         if ((call->route->flags & FC_HTTP_VIEWS) && call->body.len > 0)
-            call->identity = (struct fc_identity){0};
+            call->identity = (struct fc_identity){};
         check_reader(call, false);
         identify_for_restricted_offers(call);
         fc_http_check_write_query(call);

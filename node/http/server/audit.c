@@ -33,7 +33,7 @@ void fc_http_audit(struct fc_http_call *call, const struct fc_hash *participant,
 void fc_http_audit_hash(struct fc_http_call *call, const struct fc_hash *participant,
                         const struct fc_hash *hash)
 {
-    fc_http_audit(call, participant, fc_span(NULL, 0));
+    fc_http_audit(call, participant, fc_span(nullptr, 0));
     call->audit.key = *hash;
 }
 
@@ -156,12 +156,12 @@ void fc_http_audit_finish(struct fc_http_call *call)
     if (caller->method == FC_CALLER_ANONYMOUS && (!call->complete || !may_have_changed))
         return;
 
-    struct fc_buf path = {0};
+    struct fc_buf path = {};
     put_path(call, &path);
     struct fc_audit_event event = {.time_ms = call->now_ms,
                                    .caller = caller,
                                    .method = method_name(call->method),
-                                   .path = path.failed ? NULL : (const char *)path.data,
+                                   .path = path.failed ? nullptr : (const char *)path.data,
                                    .participant = call->audit.participant,
                                    .key = is_failed_publisher_request(call) ? (struct fc_hash){{0}}
                                                                             : call->audit.key,

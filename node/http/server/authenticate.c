@@ -31,7 +31,7 @@ static struct fc_hash hash_settings(const struct fc_config_oidc *oidc)
         add_text(&hasher, role->claim);
         add_text(&hasher, role->value);
         add_text(&hasher, role->governor ? "governor" : "publisher");
-        add_text(&hasher, role->reader ? "reader" : NULL);
+        add_text(&hasher, role->reader ? "reader" : nullptr);
         fc_hasher_add(&hasher, fc_span(role->participant.b, sizeof role->participant.b));
     }
     return fc_hasher_end(&hasher);
@@ -84,7 +84,7 @@ static const struct fc_identity *complete_identity(struct fc_http_call *call,
             state = set_failure(identity, err, "the user's grants cannot be read");
     }
     if (state != FC_IDENTITY_VALID)
-        identity->caller = (struct fc_caller){0};
+        identity->caller = (struct fc_caller){};
     identity->state = state;
     return identity;
 }
@@ -202,7 +202,7 @@ const struct fc_identity *fc_http_identify(struct fc_http_call *call)
 const struct fc_identity *fc_http_identify_token(struct fc_http_call *call, struct fc_span text,
                                                  struct fc_hash *token_hash)
 {
-    call->identity = (struct fc_identity){0};
+    call->identity = (struct fc_identity){};
     return complete_identity(call, read_token(call, text, token_hash));
 }
 

@@ -18,7 +18,7 @@ void fc_http_ask(struct fc_http_call *call, enum fc_verb verb, struct fc_span ar
     fc_buf_clear(&call->question);
     fc_service_request(verb, arguments, &call->question);
     if (call->question.failed) {
-        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+        fc_http_fail_err(call, FC_E_NOMEM, nullptr);
         return;
     }
     call->then = then;
@@ -32,9 +32,9 @@ static enum fc_err answer_from_snapshot(struct fc_http_call *call, enum fc_verb 
                                         struct fc_span arguments, struct fc_buf *response)
 {
     struct fc_snapshots *snapshots = call->server->setup.snapshots;
-    struct fc_snapshot snapshot = {0};
+    struct fc_snapshot snapshot = {};
     struct fc_service service;
-    struct fc_buf request = {0};
+    struct fc_buf request = {};
     enum fc_err err = FC_E_AGAIN;
     if (snapshots)
         err = fc_snapshots_copy_latest(snapshots, fc_clock_mono_us(), SNAPSHOT_AGE_MAX_US, &service,
@@ -66,7 +66,7 @@ bool fc_http_trusts_clock(const struct fc_http_call *call)
 void fc_http_look(struct fc_http_call *call, enum fc_verb verb, fc_http_then *then)
 {
     const struct fc_span no_arguments = fc_span("\x90", 1); /* an empty MessagePack array */
-    struct fc_buf response = {0};
+    struct fc_buf response = {};
     struct fc_span text, body;
     enum fc_err code;
     if (!fc_http_replica(call))
@@ -106,7 +106,7 @@ void fc_http_work(struct fc_http_call *call, void (*work)(void *kept), fc_http_h
 {
     /* The first member is the job's kind, which selects its queue. If it is NULL, the server picks
      * the queue by whether the caller is signed in. */
-    call->job = (struct fc_background_call){NULL, work, call->kept};
+    call->job = (struct fc_background_call){nullptr, work, call->kept};
     call->next = then;
     call->outcome = FC_HTTP_WORKING;
 }
@@ -143,7 +143,7 @@ void *fc_http_keep_new(struct fc_http_call *call, size_t size, void (*destroy)(v
     if (kept)
         fc_http_keep(call, kept, destroy);
     else
-        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+        fc_http_fail_err(call, FC_E_NOMEM, nullptr);
     return kept;
 }
 

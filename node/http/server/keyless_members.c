@@ -10,7 +10,7 @@ uint32_t fc_http_count_members(struct fc_http_call *call, const struct fc_hash *
         return 0;
     struct fc_service service = {.replica = fc_http_replica_if_readable(call),
                                  .home = fc_http_home(call)};
-    struct fc_buf arguments = {0}, request = {0}, response = {0};
+    struct fc_buf arguments = {}, request = {}, response = {};
     struct fc_span text, body;
     struct fc_unpack in;
     enum fc_err code = FC_OK;

@@ -203,7 +203,7 @@ void fc_http_release(struct fc_http_call *call)
     fc_memory_release(call->server->memory, &call->claim);
     if (call->delay_slot)
         __atomic_store_n(call->delay_slot, 0, __ATOMIC_SEQ_CST);
-    call->delay_slot = NULL;
+    call->delay_slot = nullptr;
 }
 
 static uint64_t load_atomic(const uint64_t *value)
@@ -220,7 +220,7 @@ static bool take_delay_slot(struct fc_http_call *call)
     uint64_t client = fc_get_be64(hash_client_address(call).b) | 1; /* 0 marks a free slot */
     unsigned client_slots = 0;
     for (size_t i = 0; i < FC_HTTP_DELAYED_MAX && !call->delay_slot; i++) {
-        if (__atomic_compare_exchange_n(&slots[i], &(uint64_t){0}, client, false, __ATOMIC_SEQ_CST,
+        if (__atomic_compare_exchange_n(&slots[i], &(uint64_t){}, client, false, __ATOMIC_SEQ_CST,
                                         __ATOMIC_SEQ_CST)) {
             call->delay_slot = &slots[i];
         }
@@ -231,7 +231,7 @@ static bool take_delay_slot(struct fc_http_call *call)
             client_slots++;
     if (client_slots > DELAYED_PER_CLIENT_MAX)
         fc_http_release(call);
-    return call->delay_slot != NULL;
+    return call->delay_slot != nullptr;
 }
 
 /* Replaces a refusal with a wait for its Retry-After time, after which `retry` runs. The refusal
@@ -241,7 +241,7 @@ void fc_http_delay(struct fc_http_call *call, fc_http_handler *retry)
     uint64_t wait_s = 1;
     for (size_t i = 0; i < call->header_count; i++)
         if (strcmp(call->headers[i].name, "Retry-After") == 0)
-            wait_s = strtoull(call->headers[i].value, NULL, 10);
+            wait_s = strtoull(call->headers[i].value, nullptr, 10);
     if (call->delayed_s + wait_s > DELAY_SECONDS_MAX || fc_http_begin_reading(call) != FC_OK ||
         !take_delay_slot(call)) {
         return;
@@ -253,7 +253,7 @@ void fc_http_delay(struct fc_http_call *call, fc_http_handler *retry)
     never.index = UINT64_MAX;
     call->delayed_s += wait_s;
     fc_http_drop_response(call);
-    fc_http_keep(call, NULL, NULL); /* discards the handler's state */
+    fc_http_keep(call, nullptr, nullptr); /* discards the handler's state */
     fc_http_wait(call, never, wait_s * 1000, retry);
 }
 

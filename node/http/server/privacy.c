@@ -45,5 +45,5 @@ bool fc_http_offers_sign_in(struct fc_http_call *call)
 const struct fc_key *fc_http_node_key(const struct fc_http_call *call)
 {
     const struct fc_privacy_shared *shared = call->server->setup.privacy;
-    return shared ? &shared->node_key : NULL;
+    return shared ? &shared->node_key : nullptr;
 }

@@ -29,7 +29,7 @@ bool fc_http_forwarded(const struct fc_http_call *call, const char *header, cons
 {
     struct fc_http_address address;
     const char *x_header = fc_http_connection_last(call, header);
-    const char *standard = x_header ? NULL : fc_http_connection_last(call, "Forwarded");
+    const char *standard = x_header ? nullptr : fc_http_connection_last(call, "Forwarded");
     if ((!x_header && !standard) || !fc_http_connection_address(call->link, &address) ||
         !is_trusted_proxy(call->server->setup.config, &address)) {
         return false;

@@ -29,7 +29,7 @@ enum fc_err fc_readable_holders(const struct fc_readable *readable, const struct
                                 fc_readable_holder_fn *each, void *ctx)
 {
     struct fc_precedence_list holders = {.ledger = fc_replica_ledger(readable->replica)};
-    struct fc_buf entry_buf = {0};
+    struct fc_buf entry_buf = {};
     enum fc_err err = fc_precedence_list_add(&holders, readable->replica, key_hash);
     for (size_t i = 0; i < readable->view_count && err == FC_OK; i++)
         err = fc_precedence_list_add(&holders, readable->views[i], key_hash);

@@ -29,7 +29,7 @@ struct fc_span fc_http_param(const struct fc_http_call *call, const char *name)
     for (size_t i = 0; i < call->param_count; i++)
         if (fc_span_eq(call->params[i].name, fc_span_str(name)))
             return call->params[i].value;
-    return fc_span(NULL, 0);
+    return fc_span(nullptr, 0);
 }
 
 /* Finds occurrence number `index`, counted from 0, of a query parameter that may be repeated. */
@@ -167,7 +167,7 @@ enum fc_err fc_http_begin_reading(struct fc_http_call *call)
 
 struct fc_replica *fc_http_replica_if_readable(struct fc_http_call *call)
 {
-    return fc_http_begin_reading(call) == FC_OK ? call->replica : NULL;
+    return fc_http_begin_reading(call) == FC_OK ? call->replica : nullptr;
 }
 
 struct fc_replica *fc_http_replica(struct fc_http_call *call)

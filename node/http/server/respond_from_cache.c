@@ -51,7 +51,7 @@ static bool is_personal(const struct fc_http_call *call)
  * here. Returns false on a miss. */
 static bool load_cached(struct fc_http_call *call, struct fc_buf *body)
 {
-    struct fc_buf cached = {0};
+    struct fc_buf cached = {};
     unsigned coding = FC_CODING_NONE;
     bool found = fc_response_cache_find(call->server->answers, &call->again.question,
                                         fc_clock_mono_us(), &cached, &coding);
@@ -70,7 +70,7 @@ static bool load_cached(struct fc_http_call *call, struct fc_buf *body)
 bool fc_http_again(struct fc_http_call *call, const char *media_type)
 {
     const char *control = fc_http_header(call, "Cache-Control");
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     if (!fc_http_replica(call))
         return true;
     if ((control && strcasestr(control, "no-cache")) || is_personal(call) || call->is_subrequest)
@@ -99,7 +99,7 @@ void fc_http_again_until(struct fc_http_call *call, uint64_t until_ms)
 /* Stores the finished response, if fc_http_again has marked it for that. */
 void fc_http_again_keep(const struct fc_http_call *call)
 {
-    struct fc_buf packed = {0};
+    struct fc_buf packed = {};
     bool is_uncompressed = call->coding == FC_CODING_NONE;
     if (!call->again.keeps || is_personal(call) || call->status != 200 ||
         call->answer.len > FC_ANSWER_BYTES_MAX)

@@ -8,7 +8,7 @@ bool fc_http_ruleset(struct fc_http_call *call, struct fc_ruleset **rules)
 {
     struct fc_replica *replica = fc_http_replica(call);
     struct fc_error error;
-    *rules = NULL;
+    *rules = nullptr;
     if (!replica)
         return false;
     enum fc_err err = fc_ruleset_in_force(replica, true, rules, &error);
@@ -26,7 +26,7 @@ bool fc_http_ruleset(struct fc_http_call *call, struct fc_ruleset **rules)
 bool fc_http_validate(struct fc_http_call *call, const struct fc_judge_input *input,
                       struct fc_http_validation *out)
 {
-    struct fc_ruleset *rules = NULL;
+    struct fc_ruleset *rules = nullptr;
     enum fc_err err = FC_OK;
     /* Create the validator, unless `out` has one from an earlier document. */
     if (!out->validator && !fc_http_ruleset(call, &rules))
@@ -48,7 +48,7 @@ bool fc_http_validate(struct fc_http_call *call, const struct fc_judge_input *in
 void fc_http_validation_finish(struct fc_http_validation *validation)
 {
     fc_document_validator_destroy(validation->validator);
-    *validation = (struct fc_http_validation){0};
+    *validation = (struct fc_http_validation){};
 }
 
 char *fc_http_validation_text(const struct fc_conformance *result,
@@ -82,9 +82,9 @@ static void refuse_nonconforming(struct fc_http_call *call,
                                  const struct fc_http_validation *validation)
 {
     char text[FC_HTTP_VALIDATION_TEXT_BYTES];
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "type", "about:blank");
     fc_json_text(json, "title", "Unprocessable Content");
     fc_json_uint(json, "status", 422);
@@ -100,14 +100,14 @@ static void refuse_nonconforming(struct fc_http_call *call,
     if (err == FC_OK)
         fc_http_reply(call, 422, "application/problem+json", &body);
     else
-        fc_http_fail_err(call, err, NULL);
+        fc_http_fail_err(call, err, nullptr);
     fc_json_destroy(json);
     fc_buf_finish(&body);
 }
 
 static bool check_conformance(struct fc_http_call *call, struct fc_span document)
 {
-    struct fc_http_validation validation = {0};
+    struct fc_http_validation validation = {};
     bool passes =
         fc_http_validate(call, &(struct fc_judge_input){.content = document}, &validation);
     if (passes && fc_conformance_fails(&validation.result)) {

@@ -14,7 +14,7 @@ static const char *image_type(struct fc_span bytes)
         return "image/jpeg";
     if (fc_span_has_at(bytes, 0, "RIFF") && fc_span_has_at(bytes, 8, "WEBP"))
         return "image/webp";
-    return bytes.len > 0 && memmem(bytes.data, bytes.len, "<svg", 4) ? "image/svg+xml" : NULL;
+    return bytes.len > 0 && memmem(bytes.data, bytes.len, "<svg", 4) ? "image/svg+xml" : nullptr;
 }
 
 static enum fc_err read_logo(const char *path, struct fc_logo *out, struct fc_error *error)
@@ -32,7 +32,7 @@ static enum fc_err read_logo(const char *path, struct fc_logo *out, struct fc_er
 enum fc_err fc_logo_load(const struct fc_home *home, const char *path, struct fc_logo *out,
                          struct fc_error *error)
 {
-    *out = (struct fc_logo){0};
+    *out = (struct fc_logo){};
     if (!path || !path[0])
         return FC_OK;
     char *full_path = fc_home_resolve(home, path);
@@ -55,8 +55,8 @@ const struct fc_config_site *fc_site_config(const struct fc_http_call *call)
 
 struct fc_span fc_site_name(struct fc_http_call *call)
 {
-    const struct fc_held *record = NULL;
+    const struct fc_held *record = nullptr;
     if (fc_http_begin_reading(call) == FC_OK)
-        record = fc_ledger_charter(fc_replica_ledger(call->replica), NULL);
+        record = fc_ledger_charter(fc_replica_ledger(call->replica), nullptr);
     return record ? record->charter.name : fc_span_str("fedcat");
 }

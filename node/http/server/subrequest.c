@@ -23,7 +23,7 @@ static const struct fc_http_route *find_route(struct fc_http_call *sub)
                 return route;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Points the subrequest's query fields into `query`. Returns false if it has answered `sub` with an
@@ -31,7 +31,7 @@ static const struct fc_http_route *find_route(struct fc_http_call *sub)
 static bool set_fields(struct fc_http_call *sub, const struct fc_buf *query)
 {
     if (query->failed) {
-        fc_http_fail_err(sub, FC_E_NOMEM, NULL);
+        fc_http_fail_err(sub, FC_E_NOMEM, nullptr);
         return false;
     }
     for (size_t at = 0; at < query->len;) {

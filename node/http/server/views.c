@@ -29,7 +29,7 @@ bool fc_http_readable(struct fc_http_call *call, struct fc_readable *readable)
     *readable = (struct fc_readable){.replica = fc_http_replica(call)};
     /* fc_http_replica has answered the call if it returned NULL. */
     if (!readable->replica || !fc_http_is_reader(call))
-        return readable->replica != NULL;
+        return readable->replica != nullptr;
 
     call->touched_views = true; /* makes the response private */
     if (!call->has_views) {
@@ -50,12 +50,12 @@ bool fc_http_readable(struct fc_http_call *call, struct fc_readable *readable)
 bool fc_http_readable_for(struct fc_http_call *call, const struct fc_hash *participant,
                           const struct fc_hash *key_hash, struct fc_readable *readable)
 {
-    struct fc_buf entry_buf = {0};
+    struct fc_buf entry_buf = {};
     struct fc_entry entry;
     *readable = (struct fc_readable){.replica = fc_http_replica(call)};
     /* fc_http_replica has answered the call if it returned NULL. */
     if (!readable->replica || !fc_http_is_reader(call))
-        return readable->replica != NULL;
+        return readable->replica != nullptr;
 
     enum fc_err err =
         fc_replica_entry(readable->replica, participant, key_hash, &entry_buf, &entry);

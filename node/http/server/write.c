@@ -27,7 +27,7 @@ static bool is_write_with_access(const struct fc_http_call *call, enum fc_http_a
 static bool resembles_for(struct fc_span name)
 {
     static const char *const words[] = {"group",  "groups", "forgroup", "groupname",
-                                        "ampfor", "to",     NULL};
+                                        "ampfor", "to",     nullptr};
     char letters[FC_HTTP_QUOTED_NAME_BYTES] = "";
     size_t len = 0;
     for (size_t i = 0; i < name.len && len + 1 < sizeof letters; i++)
@@ -74,7 +74,7 @@ static const char *read_group(struct fc_http_call *call, struct fc_api_audience 
     struct fc_span group = fc_http_param(call, "group"), other;
     const bool in_path = group.len > 0;
     if (!in_path && !fc_http_query(call, "for", &group))
-        return NULL;
+        return nullptr;
     if (is_write_with_access(call, FC_HTTP_SIGNED_BODY))
         return "\"for\" cannot restrict what is already signed; nothing was changed.";
     const bool is_name =
@@ -85,7 +85,7 @@ static const char *read_group(struct fc_http_call *call, struct fc_api_audience 
         return in_path ? "The path must name one group, without \"for\"."
                        : "\"for\" must be the name of one group.";
     memcpy(out->group, group.data, group.len);
-    return out->is_public ? "\"public\" cannot be combined with a group." : NULL;
+    return out->is_public ? "\"public\" cannot be combined with a group." : nullptr;
 }
 
 /* Answers 400 and returns true if any parameter looks like a mistake for "for".
@@ -127,7 +127,7 @@ static bool read_audience(struct fc_http_call *call)
 
 void fc_http_check_write_query(struct fc_http_call *call)
 {
-    static const char *const none[] = {NULL};
+    static const char *const none[] = {nullptr};
     if (call->outcome != FC_HTTP_NOTHING || call->method == FC_HTTP_GET ||
         is_write_with_access(call, FC_HTTP_READER))
         return;
@@ -158,7 +158,7 @@ static enum fc_err find_public_entry(struct fc_http_call *call, const struct fc_
 {
     const struct fc_hash key_hash = fc_key_hash(write->ops[0].key);
     struct fc_replica *replica = fc_http_replica_if_readable(call);
-    struct fc_buf entry_buf = {0};
+    struct fc_buf entry_buf = {};
     struct fc_entry entry;
     if (!replica)
         return FC_E_AGAIN;
@@ -172,7 +172,7 @@ static enum fc_err find_public_entry(struct fc_http_call *call, const struct fc_
  * let a reader of the log confirm a guess at that key. */
 static void set_audit_subject(struct fc_http_call *call, const struct fc_write *write)
 {
-    fc_http_audit(call, &write->participant, fc_span(NULL, 0));
+    fc_http_audit(call, &write->participant, fc_span(nullptr, 0));
     if (write->op_count == 0 || write->content_count > 1 || write->audience.group)
         return;
     const struct fc_hash key_hash = fc_key_hash(write->ops[0].key);
@@ -193,7 +193,7 @@ static bool edits_restricted_offer(struct fc_http_call *call, const struct fc_wr
 void fc_http_write(struct fc_http_call *call, struct fc_write write, fc_http_then *then)
 {
     const struct fc_caller *caller = fc_http_caller(call);
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
 
     /* `asker` tells the daemon the caller's rights. A stranger may change nothing. An owner is a
      * publisher who may also read the participant's restricted offers, and only an owner may edit,
@@ -209,7 +209,7 @@ void fc_http_write(struct fc_http_call *call, struct fc_write write, fc_http_the
     write.audience = (struct fc_audience){.otherwise = write.audience.otherwise};
     if (write.content_count > 0) {
         const struct fc_api_audience *requested = fc_http_audience(call);
-        write.audience.group = requested->group[0] ? requested->group : NULL;
+        write.audience.group = requested->group[0] ? requested->group : nullptr;
         write.audience.is_public = requested->is_public;
         if (!edits_restricted_offer(call, &write) && fc_http_refuse_public_false(call))
             return;
@@ -220,6 +220,6 @@ void fc_http_write(struct fc_http_call *call, struct fc_write write, fc_http_the
     if (fc_buf_check(&arguments) == FC_OK)
         fc_http_ask(call, verb, fc_buf_span(&arguments), then);
     else
-        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+        fc_http_fail_err(call, FC_E_NOMEM, nullptr);
     fc_buf_finish(&arguments);
 }

@@ -13,7 +13,7 @@ enum { PEM_BYTES_MAX = 1024 * 1024 };
 
 static enum fc_err read_text(const char *path, char **out, struct fc_error *error)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     enum fc_err err = fc_file_read(path, PEM_BYTES_MAX, &text);
     if (err == FC_OK) {
         fc_buf_append(&text, "", 1);
@@ -31,7 +31,7 @@ static enum fc_err read_text(const char *path, char **out, struct fc_error *erro
 enum fc_err fc_tls_files_read(const struct fc_config_http *config, struct fc_tls_files *out,
                               struct fc_error *error)
 {
-    *out = (struct fc_tls_files){0};
+    *out = (struct fc_tls_files){};
     if (!config->tls_certificate[0])
         return FC_OK;
     enum fc_err err = read_text(config->tls_certificate, &out->certificate, error);
@@ -48,13 +48,13 @@ void fc_tls_files_finish(struct fc_tls_files *files)
         fc_wipe(files->key, strlen(files->key));
     free(files->certificate);
     free(files->key);
-    *files = (struct fc_tls_files){0};
+    *files = (struct fc_tls_files){};
 }
 
 static X509 *parse_certificate(const char *pem)
 {
-    BIO *text = pem ? BIO_new_mem_buf(pem, -1) : NULL;
-    X509 *certificate = text ? PEM_read_bio_X509(text, NULL, NULL, NULL) : NULL;
+    BIO *text = pem ? BIO_new_mem_buf(pem, -1) : nullptr;
+    X509 *certificate = text ? PEM_read_bio_X509(text, nullptr, nullptr, nullptr) : nullptr;
     BIO_free(text);
     return certificate;
 }
@@ -64,7 +64,7 @@ static EVP_PKEY *parse_key(const char *pem)
 {
     char passphrase[] = "";
     BIO *text = BIO_new_mem_buf(pem, -1);
-    EVP_PKEY *key = text ? PEM_read_bio_PrivateKey(text, NULL, NULL, passphrase) : NULL;
+    EVP_PKEY *key = text ? PEM_read_bio_PrivateKey(text, nullptr, nullptr, passphrase) : nullptr;
     BIO_free(text);
     return key;
 }
@@ -98,7 +98,7 @@ enum fc_err fc_tls_files_check(const struct fc_tls_files *files,
 
 uint64_t fc_tls_files_expiry_ms(const struct fc_tls_files *files)
 {
-    struct tm end = {0};
+    struct tm end = {};
     X509 *certificate = parse_certificate(files->certificate);
     time_t seconds = 0;
     if (certificate && ASN1_TIME_to_tm(X509_get0_notAfter(certificate), &end))

@@ -4,7 +4,6 @@
 #include <poll.h>
 #include <pthread.h>
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <sys/eventfd.h>
@@ -55,7 +54,7 @@ enum fc_err fc_http_loops_create(struct fc_http_loops **out)
     *out = calloc(1, sizeof **out);
     if (!*out)
         return FC_E_NOMEM;
-    pthread_mutex_init(&(*out)->mutex, NULL); /* cannot fail */
+    pthread_mutex_init(&(*out)->mutex, nullptr); /* cannot fail */
     (*out)->listen_fd = -1;
     return FC_OK;
 }
@@ -98,7 +97,7 @@ static bool has_capacity(const struct fc_http_loop *loop)
  * is already awake. */
 static struct fc_http_loop *least_loaded(struct fc_http_loop *self)
 {
-    struct fc_http_loop *best = has_capacity(self) ? self : NULL;
+    struct fc_http_loop *best = has_capacity(self) ? self : nullptr;
     for (struct fc_http_loop *loop = self->pool->first; loop; loop = loop->next)
         if (has_capacity(loop) && (!best || loop->load < best->load))
             best = loop;
@@ -137,7 +136,7 @@ static bool adopt_connections(struct fc_http_loop *loop, bool listener_ready)
     if (listener_ready && loop->pool->listen_fd >= 0)
         can_accept = accept_connections(loop);
     struct socket_list assigned = loop->assigned;
-    loop->assigned = (struct socket_list){0};
+    loop->assigned = (struct socket_list){};
     pthread_mutex_unlock(&loop->pool->mutex);
 
     /* MHD_add_connection closes the socket if it fails. */
@@ -190,7 +189,7 @@ static void *run_loop(void *arg)
         int wait_ms = run_once(loop, fds);
         (void)poll(fds, POLL_COUNT, wait_ms);
     }
-    return NULL;
+    return nullptr;
 }
 
 enum fc_err fc_http_loops_start(struct fc_http_loops *loops, int listen_fd)

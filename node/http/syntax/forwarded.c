@@ -7,7 +7,7 @@
 
 struct fc_span fc_forwarded_last(struct fc_span list)
 {
-    const uint8_t *comma = list.len ? memrchr(list.data, ',', list.len) : NULL;
+    const uint8_t *comma = list.len ? memrchr(list.data, ',', list.len) : nullptr;
     if (comma)
         list = fc_span(comma + 1, (size_t)(list.data + list.len - comma) - 1);
     return fc_ascii_trim(list);

@@ -56,7 +56,7 @@ static const struct fc_json_value *resolve(struct compiler *compiler,
 static void copy_unchanged(struct compiler *compiler, const char *key,
                            const struct fc_json_value *value)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     if (fc_json_dump(value, &text) == FC_OK)
         fc_json_made(compiler->out, key, fc_buf_span(&text));
     else
@@ -70,7 +70,7 @@ static void copy(struct compiler *compiler, const char *key, const struct fc_jso
     value = resolve(compiler, value);
     if (depth < DEEPEST_USE && fc_json_kind(value) == FC_JSON_OBJECT) {
         const struct fc_json_value *member;
-        void *cursor = NULL;
+        void *cursor = nullptr;
         fc_json_object(compiler->out, key);
         for (const char *name; (name = fc_json_next(value, &cursor, &member));)
             if (!is_shared_section(compiler, member))
@@ -79,7 +79,7 @@ static void copy(struct compiler *compiler, const char *key, const struct fc_jso
     } else if (depth < DEEPEST_USE && fc_json_kind(value) == FC_JSON_ARRAY) {
         fc_json_array(compiler->out, key);
         for (size_t i = 0; i < fc_json_count(value); i++)
-            copy(compiler, NULL, fc_json_at(value, i), depth + 1);
+            copy(compiler, nullptr, fc_json_at(value, i), depth + 1);
         fc_json_end(compiler->out);
     } else {
         copy_unchanged(compiler, key, value);
@@ -89,9 +89,9 @@ static void copy(struct compiler *compiler, const char *key, const struct fc_jso
 /* Returns NULL after it has reported an error. */
 static struct fc_json_value *read_source(const char *path)
 {
-    struct fc_buf text = {0};
-    struct fc_json_value *source = NULL;
-    struct fc_error error = {0};
+    struct fc_buf text = {};
+    struct fc_json_value *source = nullptr;
+    struct fc_error error = {};
     enum fc_err err = fc_file_read(path, SOURCE_BYTES, &text);
     if (err == FC_OK)
         err = fc_json_parse(fc_buf_span(&text), &source, &error);
@@ -100,7 +100,7 @@ static struct fc_json_value *read_source(const char *path)
         return source;
     (void)fprintf(stderr, "%s:%u: %s\n", path, error.line,
                   error.text[0] ? error.text : fc_err_text(err));
-    return NULL;
+    return nullptr;
 }
 
 static bool write_output(struct fc_json *json, const char *path)
@@ -128,7 +128,7 @@ int main(int argc, char **argv)
 
     struct compiler compiler = {.components = fc_json_get(source, "components"),
                                 .out = fc_json_create()};
-    copy(&compiler, NULL, source, 0);
+    copy(&compiler, nullptr, source, 0);
     const bool is_written = !compiler.failed && write_output(compiler.out, argv[2]);
     fc_json_destroy(compiler.out);
     fc_json_free(source);

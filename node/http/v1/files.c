@@ -36,7 +36,7 @@ static enum fc_err count_holder(void *ctx, struct fc_replica *from,
 static bool read_query(struct fc_http_call *call, struct request *request)
 {
     static const char *const names[] = {"key",   "participant", "after", "cursor",
-                                        "limit", "rows",        "lang",  NULL};
+                                        "limit", "rows",        "lang",  nullptr};
     struct fc_span text;
     if (!fc_http_query_only(call, names) ||
         !fc_http_query_bool(call, "rows", &request->with_rows) ||
@@ -46,7 +46,7 @@ static bool read_query(struct fc_http_call *call, struct request *request)
         fc_http_fail(call, 400, "QUERY", "\"key\" must be an entry's IRI, percent-encoded.");
         return false;
     }
-    const char *position = fc_paging_parameter(call, NULL, NULL);
+    const char *position = fc_paging_parameter(call, nullptr, nullptr);
     if (fc_http_query(call, position, &text) && !fc_files_cursor_parse(text, &request->after)) {
         fc_http_fail(call, 400, "QUERY",
                      "\"%s\" must be the \"files_next\" value of the previous page.", position);
@@ -88,7 +88,7 @@ static enum fc_err read_content(struct fc_http_call *call, struct request *reque
                                 struct fc_buf *content)
 {
     struct fc_replica *replica = request->readable.replica;
-    struct fc_buf entry_buf = {0};
+    struct fc_buf entry_buf = {};
     struct fc_entry entry;
     struct fc_feed feed;
     enum fc_err err = fc_replica_feed(replica, &request->participant, &feed);
@@ -110,8 +110,8 @@ static enum fc_err read_content(struct fc_http_call *call, struct request *reque
 static enum fc_err write_files(struct fc_json *json, const struct request *request,
                                struct fc_span content, const struct fc_row_reader *reader)
 {
-    struct fc_document document = {0};
-    struct fc_offer_extras extras = {0};
+    struct fc_document document = {};
+    struct fc_offer_extras extras = {};
     struct fc_files_feed feed = {request->from, &request->participant};
     struct fc_files files = {.key = request->key,
                              .content = content,
@@ -133,9 +133,9 @@ static enum fc_err write_files(struct fc_json *json, const struct request *reque
      * runs out. */
     const enum fc_err describe_err = fc_document_describe_with(content, &files.extras, &document);
     if (describe_err != FC_OK)
-        document = (struct fc_document){0};
+        document = (struct fc_document){};
 
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     if (err == FC_OK && describe_err == FC_E_NOMEM)
         err = FC_E_NOMEM;
     if (err == FC_OK)
@@ -152,7 +152,7 @@ static enum fc_err write_files(struct fc_json *json, const struct request *reque
 static void get_files(struct fc_http_call *call)
 {
     struct request request = {.limit = FILES_PAGE_MAX};
-    struct fc_buf content = {0};
+    struct fc_buf content = {};
     struct fc_request_reader reader;
     if (!fc_http_readable(call, &request.readable) || !read_query(call, &request) ||
         !choose_feed(call, &request))

@@ -17,7 +17,7 @@ void fc_api_label_losses_json(struct fc_http_call *call, const struct fc_hash *p
                               struct fc_planned_change change, struct fc_json *json,
                               const char *name)
 {
-    struct fc_label_losses losses = {0};
+    struct fc_label_losses losses = {};
     fc_api_find_label_losses(call, participant, change, &losses);
     fc_label_losses_json(json, name, &losses);
     fc_label_losses_finish(&losses);

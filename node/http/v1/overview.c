@@ -38,16 +38,16 @@ static enum fc_err count(const struct fc_search_request *request, struct fc_span
                          const char *filters, uint64_t *total)
 {
     struct fc_query query;
-    struct fc_query_result *result = NULL;
+    struct fc_query_result *result = nullptr;
     fc_query_init(&query);
     query.limit = 0;
     query.now_ms = request->now_ms;
     query.together = true;
     query.hide_supporting = true;
     (void)snprintf(query.language, sizeof query.language, "%s", request->language);
-    enum fc_err err = fc_query_parse(&query, text, NULL);
+    enum fc_err err = fc_query_parse(&query, text, nullptr);
     if (err == FC_OK)
-        err = fc_query_parse(&query, fc_span_str(filters), NULL);
+        err = fc_query_parse(&query, fc_span_str(filters), nullptr);
     if (err != FC_OK)
         return err;
     if (query.currency == 0)
@@ -63,7 +63,7 @@ static enum fc_err count(const struct fc_search_request *request, struct fc_span
 static enum fc_err try_question(struct fc_search_request request, const char *question,
                                 struct fc_overview_section *section)
 {
-    struct fc_search_reading *reading = NULL;
+    struct fc_search_reading *reading = nullptr;
     uint64_t total = 0;
     request.text = fc_span_str(question);
     enum fc_err err = fc_search_reading_create(&request, &reading);
@@ -101,7 +101,7 @@ enum fc_err fc_overview_read(const struct fc_readable *readable, const struct fc
                                               .now_ms = now_ms,
                                               .interprets = true};
     enum fc_err err = FC_OK;
-    *out = (struct fc_overview){0};
+    *out = (struct fc_overview){};
     for (size_t i = 0; i < FC_OVERVIEW_SECTIONS_MAX && err == FC_OK; i++)
         err = add_section(&request, words, &sections[i], out);
     return err;
@@ -112,14 +112,14 @@ void fc_overview_json(struct fc_json *json, const struct fc_overview *overview)
     fc_json_array(json, "sections");
     for (size_t i = 0; i < overview->section_count; i++) {
         const struct fc_overview_section *section = &overview->sections[i];
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "name", section->name);
         fc_json_text(json, "title", section->title);
         fc_json_text(json, "query", section->query);
         fc_json_uint(json, "total", section->total);
         fc_json_array(json, "questions");
         for (size_t k = 0; k < section->question_count; k++)
-            fc_json_text(json, NULL, section->questions[k]);
+            fc_json_text(json, nullptr, section->questions[k]);
         fc_json_end(json);
         fc_json_end(json);
     }

@@ -14,7 +14,7 @@ bool fc_own_feed_open(struct fc_http_call *call, const struct fc_hash *participa
                                  .readable = fc_caller_reads(fc_http_caller(call), participant)};
     if (feed->readable)
         fc_http_mark_decrypted(call); /* makes the response private */
-    return feed->replica != NULL;
+    return feed->replica != nullptr;
 }
 
 /* Runs a read-only request of the control protocol on this thread, and frees `arguments`. `in` is
@@ -27,8 +27,8 @@ static enum fc_err query_service(const struct fc_own_feed *feed, enum fc_verb ve
                                  struct fc_unpack *in)
 {
     struct fc_service service = {.replica = feed->replica, .home = feed->home};
-    struct fc_buf request = {0};
-    struct fc_span text, body = {0};
+    struct fc_buf request = {};
+    struct fc_span text, body = {};
     enum fc_err response_code = FC_OK;
     enum fc_err err = feed->home ? fc_buf_check(arguments) : FC_E_MISSING;
     fc_buf_clear(storage);
@@ -57,7 +57,7 @@ static enum fc_err query_service(const struct fc_own_feed *feed, enum fc_verb ve
 enum fc_err fc_own_feed_offer(const struct fc_own_feed *feed, const struct fc_hash *key_hash,
                               struct fc_buf *storage, struct fc_own_offer *offer)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     struct fc_unpack in;
     fc_pack_array(&arguments, 2);
     fc_message_put_hash(&arguments, &feed->participant);
@@ -84,12 +84,12 @@ enum fc_err fc_own_feed_entry(const struct fc_own_feed *feed, const struct fc_ha
 enum fc_err fc_own_feed_offers(const struct fc_own_feed *feed, const struct fc_hash *after,
                                fc_own_offer_visit *each, void *ctx)
 {
-    struct fc_buf page = {0};
+    struct fc_buf page = {};
     struct fc_hash last;
     enum fc_err err = FC_OK;
     bool more = true;
     while (more && err == FC_OK) {
-        struct fc_buf arguments = {0};
+        struct fc_buf arguments = {};
         struct fc_unpack in;
         fc_pack_array(&arguments, 3);
         fc_message_put_hash(&arguments, &feed->participant);
@@ -116,7 +116,7 @@ enum fc_err fc_own_feed_offers(const struct fc_own_feed *feed, const struct fc_h
 enum fc_err fc_own_feed_export(const struct fc_own_feed *feed, struct fc_own_export *export,
                                struct fc_buf *storage)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     struct fc_unpack in;
     fc_own_export_ask(export, &arguments);
     enum fc_err err = query_service(feed, FC_VERB_OWN_EXPORT, &arguments, storage, &in);
@@ -129,7 +129,7 @@ enum fc_err fc_own_feed_groups(const struct fc_own_feed *feed,
                                void (*each)(void *ctx, struct fc_span name), void *ctx)
 {
     const struct fc_span built_in = fc_span_str(FC_GROUP_OF_MEMBERS);
-    struct fc_buf arguments = {0}, storage = {0};
+    struct fc_buf arguments = {}, storage = {};
     struct fc_unpack in;
     fc_pack_array(&arguments, 1);
     fc_message_put_hash(&arguments, &feed->participant);

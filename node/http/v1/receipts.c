@@ -20,10 +20,10 @@ enum { ASK_TIMEOUT_MS = 5000, URL_BYTES = 200 };
 static enum fc_err open_operator_key(const struct fc_http_call *call, struct fc_keyfile *key)
 {
     const char *name = fc_http_operator_name(call);
-    char *path = NULL;
+    char *path = nullptr;
     const bool is_open = name &&
                          fc_home_key_path(fc_http_home(call), "feed", name, &path) == FC_OK &&
-                         fc_keyfile_open(path, fc_span(NULL, 0), key) == FC_OK;
+                         fc_keyfile_open(path, fc_span(nullptr, 0), key) == FC_OK;
     free(path);
     return is_open ? FC_OK : FC_E_NO_KEY;
 }
@@ -65,7 +65,7 @@ static void refuse_receipt(struct fc_http_call *call, struct fc_replica *replica
 
 void fc_api_get_receipt(struct fc_http_call *call)
 {
-    struct fc_keyfile key = {0};
+    struct fc_keyfile key = {};
     struct fc_witness_request request = {.key = &key.sign, .now_ms = fc_http_now_ms(call)};
     struct fc_span head;
     if (!fc_http_param_hash(call, "participant", &request.participant))
@@ -87,7 +87,7 @@ void fc_api_get_receipt(struct fc_http_call *call)
     if (!replica)
         return;
 
-    struct fc_buf receipt = {0};
+    struct fc_buf receipt = {};
     enum fc_err err = open_operator_key(call, &key);
     if (err == FC_OK)
         err = fc_witness_sign(replica, &request, &receipt);
@@ -186,7 +186,7 @@ static void collect_receipts(void *kept)
 
 static void refuse_unconfirmed(struct fc_http_call *call, const struct fc_receipt_query *query)
 {
-    struct fc_buf reasons = {0};
+    struct fc_buf reasons = {};
     for (uint32_t i = 0; i < query->source_count; i++)
         fc_buf_format(&reasons, "%sNo receipt from %s: %s", i > 0 ? " " : "", query->sources[i].url,
                       query->sources[i].error.text);
@@ -222,7 +222,7 @@ static void start_collecting(struct fc_http_call *call, struct fc_replica *repli
         return;
 
     collection->proof = *proof;
-    *proof = (struct fc_buf){0};
+    *proof = (struct fc_buf){};
     collection->query.proof = fc_buf_span(&collection->proof);
     collection->query.federation = fc_replica_federation(replica);
     collection->query.timeout_ms = ASK_TIMEOUT_MS;
@@ -232,7 +232,7 @@ static void start_collecting(struct fc_http_call *call, struct fc_replica *repli
 void fc_api_reply_proof(struct fc_http_call *call, struct fc_replica *replica,
                         const struct fc_hash *participant, struct fc_span key)
 {
-    struct fc_buf proof = {0};
+    struct fc_buf proof = {};
     struct fc_span url;
     bool wants_receipts = false;
     if (!fc_http_query_bool(call, "receipts", &wants_receipts))

@@ -12,7 +12,7 @@
 static void get_rules(struct fc_http_call *call)
 {
     struct fc_replica *replica = fc_http_replica(call);
-    struct fc_ruleset_status status = {0};
+    struct fc_ruleset_status status = {};
     char href[FC_HTTP_BASE_BYTES + 32];
     if (!replica)
         return;
@@ -32,7 +32,7 @@ void fc_http_reply_ruleset_file(struct fc_http_call *call, const struct fc_rules
                                 const struct fc_ruleset_file *file)
 {
     const struct fc_hash hash = fc_ruleset_hash(rules);
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     char tag[33];
     /* The ETag is the first half of the rule set's hash. */
     fc_hex(hash.b, 16, tag);
@@ -41,7 +41,7 @@ void fc_http_reply_ruleset_file(struct fc_http_call *call, const struct fc_rules
     fc_http_set(call, "Content-Security-Policy", "default-src 'none'; sandbox");
     fc_buf_put(&body, file->content);
     if (body.failed)
-        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+        fc_http_fail_err(call, FC_E_NOMEM, nullptr);
     else
         fc_http_reply_as(call, 200, file->media_type, &body);
     fc_buf_finish(&body);
@@ -53,7 +53,8 @@ static void get_file(struct fc_http_call *call)
     if (!fc_http_ruleset(call, &rules))
         return;
     const struct fc_ruleset_file *file =
-        rules ? fc_ruleset_files_find(fc_ruleset_files(rules), fc_http_param(call, "name")) : NULL;
+        rules ? fc_ruleset_files_find(fc_ruleset_files(rules), fc_http_param(call, "name"))
+              : nullptr;
     if (file)
         fc_http_reply_ruleset_file(call, rules, file);
     else
@@ -82,7 +83,7 @@ static void destroy_validation(void *kept)
 static enum fc_err write_response(struct validation *job, const struct fc_conformance *verdict)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     if (job->rules) {
         const struct fc_hash hash = fc_ruleset_hash(job->rules);
         fc_json_hash(json, "rules", &hash);
@@ -103,7 +104,7 @@ static enum fc_err write_response(struct validation *job, const struct fc_confor
  * The second argument of fc_envelope_open selects strict parsing. */
 static enum fc_err check_syntax(struct fc_span text, struct fc_error *error)
 {
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     struct fc_envelope envelope;
     enum fc_err err = fc_envelope_open(text, false, &arena, &envelope, error);
     /* The first reading was lenient. If it found no JSON at all, read again strictly, because only
@@ -121,9 +122,9 @@ static void validate(void *kept)
 {
     struct validation *job = kept;
     struct fc_conformance verdict = {FC_CONFORMANCE_NO_RULE, "", "", ""};
-    struct fc_judge_input input = {0};
-    struct fc_document_validator *validator = NULL;
-    struct fc_buf decoded = {0};
+    struct fc_judge_input input = {};
+    struct fc_document_validator *validator = nullptr;
+    struct fc_buf decoded = {};
 
     /* Convert the body to UTF-8. */
     enum fc_err err = fc_decode(job->body, &decoded, &input.content);

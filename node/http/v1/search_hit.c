@@ -49,7 +49,7 @@ static void put_hash(struct fc_buf *out, const struct fc_hash *hash)
 static void put_time(struct fc_buf *out, uint64_t wall_ms)
 {
     char text[FC_DATE_TEXT_BYTES];
-    put_text(out, wall_ms ? fc_date_text(wall_ms, text) : NULL);
+    put_text(out, wall_ms ? fc_date_text(wall_ms, text) : nullptr);
 }
 
 /* Appends a text together with its marks, the ranges in it that matched the query. */
@@ -182,7 +182,7 @@ static void write_provider_and_facts(struct fc_json *json, const struct fc_query
 /* `hit->machine` is an object, whose members become the hit's. */
 static void put_machine(struct fc_json *json, const struct fc_query_hit *hit)
 {
-    struct fc_buf *out = hit->machine.len > strlen("{}") ? fc_json_members(json) : NULL;
+    struct fc_buf *out = hit->machine.len > strlen("{}") ? fc_json_members(json) : nullptr;
     if (out)
         fc_buf_append(put_raw(out, ","), hit->machine.data + 1, hit->machine.len - strlen("{}"));
     if (hit->has_distance)
@@ -196,7 +196,7 @@ static void write_duplicates(struct fc_json *json, const struct fc_query_hit *hi
 {
     fc_json_array(json, "others");
     for (uint32_t i = 0; i < hit->other_count; i++) {
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_span(json, "key", hit->others[i].key);
         fc_json_hash(json, "participant", &hit->others[i].participant);
         fc_show_span_json(json, "participant_name", hit->others[i].member);
@@ -214,7 +214,7 @@ static void write_duplicates(struct fc_json *json, const struct fc_query_hit *hi
 void fc_search_hit_json(struct fc_json *json, const struct fc_query_hit *hit, const char *root,
                         const struct fc_hit_check *check)
 {
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_span(json, "key", hit->key);
     /* `out` is the buffer inside `json`, so the two ways of writing can be mixed. */
     struct fc_buf *out = fc_json_members(json);

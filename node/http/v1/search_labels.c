@@ -41,7 +41,7 @@ static const char *theme_message(const struct fc_words *words, struct fc_span th
 {
     char code[sizeof "ENVI"] = "";
     if (theme.len != sizeof code - 1)
-        return NULL;
+        return nullptr;
     for (size_t i = 0; i < theme.len; i++)
         code[i] = (char)toupper(theme.data[i]);
     return message_of(words, "theme", fc_span_str(code));
@@ -66,11 +66,11 @@ static const char *value_message(const struct fc_words *words, enum fc_query_fie
     if (field == FC_QUERY_RESTRICTED)
         return fc_word(words, "access.PUBLIC");
     if (!prefixes[field])
-        return NULL;
+        return nullptr;
     const char *message = message_of(words, prefixes[field], value);
     /* "price.from" and the like are no values. */
     if (message && strchr(message, '{'))
-        return NULL;
+        return nullptr;
     return message;
 }
 
@@ -84,7 +84,7 @@ static struct fc_span listed_name(const struct fc_query_result *result, enum fc_
             if (fc_span_eq(counts->values[k].value, value) && counts->values[k].name.len > 0)
                 return counts->values[k].name;
     }
-    const struct fc_code *code = NULL;
+    const struct fc_code *code = nullptr;
     if ((unsigned)facet < FC_FACETS && fc_facets[facet].has_codes)
         code = fc_code_find(fc_facets[facet].codes, value);
     if (code)
@@ -136,7 +136,7 @@ static void put_range(struct fc_span range, const char *unit, struct fc_buf *out
 static void put_circle(const struct fc_words *words, struct fc_span value, struct fc_buf *out)
 {
     struct fc_circle circle;
-    struct fc_buf radius = {0};
+    struct fc_buf radius = {};
     if (!fc_circle_read(value, &circle)) {
         fc_buf_put(out, value);
         return;
@@ -221,7 +221,7 @@ void fc_search_label_query(const struct fc_search_labeller *labeller, struct fc_
     struct fc_query query;
     enum fc_query_field named = FC_QUERY_ANY;
     fc_query_init(&query);
-    if (fc_query_parse(&query, text, NULL) != FC_OK || needs_own_text(&query)) {
+    if (fc_query_parse(&query, text, nullptr) != FC_OK || needs_own_text(&query)) {
         fc_buf_put(out, text);
         return;
     }

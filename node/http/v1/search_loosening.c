@@ -16,7 +16,7 @@ static bool has_field(const struct fc_search_part *part, enum fc_query_field fie
 {
     struct fc_query query;
     fc_query_init(&query);
-    return fc_query_parse(&query, fc_buf_span(&part->query), NULL) == FC_OK &&
+    return fc_query_parse(&query, fc_buf_span(&part->query), nullptr) == FC_OK &&
            fc_query_has_field(&query, field);
 }
 
@@ -45,8 +45,8 @@ static bool has_typed_words(const struct fc_query *query)
 static enum fc_err build(const struct trial *trial, struct fc_search_change change,
                          struct fc_query *query)
 {
-    struct fc_buf text = {0}, query_string = {0};
-    struct fc_search_parameters parameters = {0};
+    struct fc_buf text = {}, query_string = {};
+    struct fc_search_parameters parameters = {};
     struct fc_search_filters filters = {.parameters = &parameters};
     change.removed_kinds = 1U << FC_SEARCH_NOT_APPLIED | 1U << FC_SEARCH_UNSTATED;
     fc_search_parts_join(&trial->reading->parts, change, &text, &query_string);
@@ -57,10 +57,10 @@ static enum fc_err build(const struct trial *trial, struct fc_search_change chan
     query->limit = query->offset = query->facets = query->attributes = 0;
     query->unstated = FC_QUERY_ANY;
     query->collapse = FC_COLLAPSE_NONE;
-    enum fc_err err = fc_query_parse(query, fc_buf_span(&text), NULL);
+    enum fc_err err = fc_query_parse(query, fc_buf_span(&text), nullptr);
     if (!has_typed_words(trial->query))
         fc_query_demand(query);
-    if (err == FC_OK && !fc_search_filters_read(NULL, query, &filters))
+    if (err == FC_OK && !fc_search_filters_read(nullptr, query, &filters))
         err = FC_E_BOUND;
     if (text.failed || query_string.failed || parameters.pairs.failed)
         err = FC_E_NOMEM;
@@ -72,7 +72,7 @@ static enum fc_err build(const struct trial *trial, struct fc_search_change chan
 
 static void read_cheapest(struct fc_span monthly, struct fc_search_loosening *loosening)
 {
-    struct fc_json_value *parsed = NULL;
+    struct fc_json_value *parsed = nullptr;
     struct fc_error error;
     if (monthly.len == 0 || fc_json_parse(monthly, &parsed, &error) != FC_OK)
         return;
@@ -92,7 +92,7 @@ static enum fc_err try_change(const struct trial *trial, const struct fc_search_
 {
     struct fc_search_reading *reading = trial->reading;
     struct fc_query query;
-    struct fc_query_result *result = NULL;
+    struct fc_query_result *result = nullptr;
     enum fc_err err =
         build(trial, (struct fc_search_change){.removed = part, .added = other}, &query);
     if (err == FC_E_BOUND)
@@ -131,7 +131,7 @@ static enum fc_err try_parts(const struct trial *trial, bool of_law_or_place, un
         if (part->other.len > 0)
             err = try_change(trial, part, part->other);
         if (err == FC_OK)
-            err = try_change(trial, part, fc_span(NULL, 0));
+            err = try_change(trial, part, fc_span(nullptr, 0));
     }
     return err;
 }

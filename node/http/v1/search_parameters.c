@@ -23,7 +23,7 @@ static struct fc_span take_text(struct fc_span *rest)
 void fc_search_parameters_add(struct fc_search_parameters *parameters, struct fc_span query_string)
 {
     while (query_string.len > 0) {
-        struct fc_buf decoded = {0};
+        struct fc_buf decoded = {};
         struct fc_span value = fc_span_take(&query_string, '&');
         put_text(&parameters->pairs, fc_span_take(&value, '='));
         if (fc_percent_decode(value, true, &decoded) != FC_OK)

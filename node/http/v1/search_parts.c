@@ -133,7 +133,7 @@ static void add_query(struct fc_search_parts *parts, struct fc_search_part part,
 {
     struct fc_query query;
     fc_query_init(&query);
-    if (fc_query_parse(&query, text, NULL) != FC_OK)
+    if (fc_query_parse(&query, text, nullptr) != FC_OK)
         return;
     part.kind = kind_of(text, &query);
     if (is_option(part.kind) && !fc_span_contains(text, " ")) {
@@ -248,7 +248,7 @@ const struct fc_search_part *fc_search_parts_find(const struct fc_search_parts *
     for (size_t i = 0; i < parts->count; i++)
         if (parts->items[i].kind == kind)
             return &parts->items[i];
-    return NULL;
+    return nullptr;
 }
 
 static void put_after(struct fc_buf *out, const char *separator, struct fc_span text)
@@ -273,7 +273,7 @@ static bool is_kept(const struct fc_search_part *part, struct fc_search_change c
 void fc_search_parts_join(const struct fc_search_parts *parts, struct fc_search_change change,
                           struct fc_buf *text, struct fc_buf *query_string)
 {
-    struct fc_buf not_applied = {0};
+    struct fc_buf not_applied = {};
     for (size_t i = 0; i < parts->count; i++) {
         const struct fc_search_part *part = &parts->items[i];
         if (!is_kept(part, change))

@@ -20,9 +20,9 @@ static enum fc_err look_up(void *ctx, const char *text, uint32_t limit,
 {
     const struct fc_search_request *request = ctx;
     struct fc_query query;
-    struct fc_query_result *result = NULL;
+    struct fc_query_result *result = nullptr;
     init_query(&query, request, limit);
-    enum fc_err err = fc_query_parse(&query, fc_span_str(text), NULL);
+    enum fc_err err = fc_query_parse(&query, fc_span_str(text), nullptr);
     fc_query_demand(&query);
     if (err == FC_OK)
         err = fc_readable_search(request->readable, &query, &result);
@@ -38,7 +38,7 @@ static enum fc_err look_up(void *ctx, const char *text, uint32_t limit,
 /* The reading has only the parts of the parameters yet. */
 static enum fc_err interpret(struct fc_search_reading *reading, struct fc_search_request request)
 {
-    struct fc_buf filters = {0};
+    struct fc_buf filters = {};
     for (size_t i = 0; i < reading->parts.count; i++) {
         const struct fc_search_part *part = &reading->parts.items[i];
         /* A lookup would otherwise list the offers that fail the filter. */
@@ -61,7 +61,7 @@ static enum fc_err find_titled(struct fc_search_reading *reading,
                                const struct fc_search_request *request)
 {
     struct fc_query query;
-    struct fc_query_result *result = NULL;
+    struct fc_query_result *result = nullptr;
     char participant[65], key[65];
     init_query(&query, request, 1);
     query.snippets = false;

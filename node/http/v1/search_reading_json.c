@@ -21,7 +21,7 @@ static void put_buffer(struct writer *writer, const char *key, struct fc_buf *te
 
 static void put_other(struct writer *writer, const struct fc_search_part *part)
 {
-    struct fc_buf label = {0};
+    struct fc_buf label = {};
     fc_json_span(writer->json, "other", part->other);
     fc_search_label_query(writer->labeller, part->other, &label);
     put_buffer(writer, "other_label", &label);
@@ -33,8 +33,8 @@ static void put_part(struct writer *writer, const struct fc_search_part *part)
     static const char *const kinds[] = {FC_SEARCH_PART_KINDS(KIND_NAME)};
 #undef KIND_NAME
     struct fc_json *json = writer->json;
-    struct fc_buf label = {0};
-    fc_json_object(json, NULL);
+    struct fc_buf label = {};
+    fc_json_object(json, nullptr);
     fc_json_text(json, "kind", kinds[part->kind]);
     if (part->typed.len > 0) {
         fc_json_span(json, "typed", part->typed);
@@ -58,7 +58,7 @@ static void put_not_applied(struct writer *writer)
     fc_json_array(writer->json, "not_applied");
     for (size_t i = 0; i < parts->count; i++)
         if (parts->items[i].kind == FC_SEARCH_NOT_APPLIED)
-            fc_json_span(writer->json, NULL, parts->items[i].typed);
+            fc_json_span(writer->json, nullptr, parts->items[i].typed);
     fc_json_end(writer->json);
 
     fc_json_array(writer->json, "offered");
@@ -66,7 +66,7 @@ static void put_not_applied(struct writer *writer)
         const struct fc_search_part *part = &parts->items[i];
         if (part->kind != FC_SEARCH_NOT_APPLIED || part->other.len == 0)
             continue;
-        fc_json_object(writer->json, NULL);
+        fc_json_object(writer->json, nullptr);
         fc_json_span(writer->json, "typed", part->typed);
         put_other(writer, part);
         fc_json_end(writer->json);
@@ -78,7 +78,7 @@ static void put_loosening(struct writer *writer, const struct fc_search_loosenin
 {
     struct fc_json *json = writer->json;
     char amount[32];
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_span(json, "query", fc_buf_span(&loosening->part->query));
     if (loosening->uses_other)
         fc_json_span(json, "other", loosening->part->other);
@@ -112,7 +112,7 @@ enum fc_err fc_search_reading_json(struct fc_json *json, const struct fc_search_
         put_loosening(&writer, &reading->loosenings[i]);
     fc_json_end(json);
     if (reading->titled[0]) {
-        struct fc_buf path = {0};
+        struct fc_buf path = {};
         fc_buf_format(&path, "%s%s", root, reading->titled);
         put_buffer(&writer, "titled", &path);
     }

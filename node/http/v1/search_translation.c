@@ -194,11 +194,11 @@ static void put_date_bound(struct fc_buf *out, struct fc_span parameter)
 enum fc_query_field fc_search_parameter_to_query(struct fc_span query_string, struct fc_buf *out)
 {
     struct fc_query query;
-    struct fc_search_parameters parameters = {0};
+    struct fc_search_parameters parameters = {};
     struct fc_search_filters filters = {.parameters = &parameters};
     fc_query_init(&query);
     fc_search_parameters_add(&parameters, query_string);
-    const bool is_valid = fc_search_filters_read(NULL, &query, &filters);
+    const bool is_valid = fc_search_filters_read(nullptr, &query, &filters);
     out->failed |= parameters.pairs.failed;
     fc_search_parameters_finish(&parameters);
     if (!is_valid || query.term_count == 0)

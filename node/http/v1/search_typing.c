@@ -8,7 +8,7 @@
 
 static bool is_plain_word(struct fc_span text)
 {
-    static const char *const operators[] = {"OR", "AND", "NOT", NULL};
+    static const char *const operators[] = {"OR", "AND", "NOT", nullptr};
     struct fc_word_reader reader = fc_word_reader(text);
     struct fc_word word;
     for (size_t i = 0; i < text.len; i++)

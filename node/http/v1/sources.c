@@ -32,10 +32,10 @@ static void get_sources(struct fc_http_call *call)
     }
 
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_array(json, "sources");
     for (size_t i = 0; i < count; i++)
-        fc_source_json(json, NULL, &list[i]);
+        fc_source_json(json, nullptr, &list[i]);
     fc_json_end(json);
     fc_json_end(json);
     free(list);
@@ -56,7 +56,7 @@ bool fc_api_source_find(struct fc_http_call *call, struct fc_source *source)
 static void get_source(struct fc_http_call *call)
 {
     struct fc_source source;
-    struct fc_json_value *report = NULL;
+    struct fc_json_value *report = nullptr;
     if (!fc_api_source_find(call, &source)) {
         fc_http_fail(call, 404, "MISSING",
                      "No source has this name; see /v1/sources for the list.");
@@ -64,15 +64,15 @@ static void get_source(struct fc_http_call *call)
     }
 
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_source_json(json, "source", &source);
     fc_json_array(json, "harvests");
     if (fc_source_load_report(fc_http_home(call), source.name, &report) == FC_OK) {
         const struct fc_json_value *harvests = fc_json_get(report, "harvests");
         for (size_t i = 0; i < fc_json_count(harvests); i++) {
-            struct fc_buf text = {0};
+            struct fc_buf text = {};
             if (fc_json_dump(fc_json_at(harvests, i), &text) == FC_OK)
-                fc_json_made(json, NULL, fc_buf_span(&text)); /* inserts the JSON verbatim */
+                fc_json_made(json, nullptr, fc_buf_span(&text)); /* inserts the JSON verbatim */
             fc_buf_finish(&text);
         }
     }

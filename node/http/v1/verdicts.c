@@ -29,7 +29,7 @@ static void reply_report(struct fc_http_call *call, enum fc_err err, struct fc_b
 static void get_verdict(struct fc_http_call *call)
 {
     struct fc_hash participant, key_hash;
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     if (!fc_http_param_hash(call, "participant", &participant) ||
         !fc_http_param_hash(call, "key", &key_hash))
         return;
@@ -43,7 +43,7 @@ static void get_verdict(struct fc_http_call *call)
 /* Returns false after sending an error response. */
 static bool read_limit(struct fc_http_call *call, uint32_t *rows)
 {
-    static const char *const names[] = {"limit", NULL};
+    static const char *const names[] = {"limit", nullptr};
     uint64_t limit = FC_VERDICT_REPORT_ROWS;
     bool valid = fc_http_query_only(call, names) &&
                  fc_http_query_uint(call, "limit", FC_VERDICT_REPORT_ROWS_MAX, &limit);
@@ -54,8 +54,8 @@ static bool read_limit(struct fc_http_call *call, uint32_t *rows)
 static void get_participant_report(struct fc_http_call *call)
 {
     struct fc_message_participant participant;
-    struct fc_verdict_scope scope = {0};
-    struct fc_buf body = {0};
+    struct fc_verdict_scope scope = {};
+    struct fc_buf body = {};
     struct fc_replica *replica = fc_http_replica(call);
     if (!replica || !fc_api_participant(call, replica, &scope.participant, &participant) ||
         !read_limit(call, &scope.rows))
@@ -69,7 +69,7 @@ static void get_participant_report(struct fc_http_call *call)
 static void get_source_report(struct fc_http_call *call)
 {
     struct fc_source source;
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     uint32_t rows;
     struct fc_replica *replica = fc_http_replica(call);
     if (!replica || !read_limit(call, &rows))

@@ -32,7 +32,7 @@ static enum fc_err explain_missing_content(struct fc_replica *replica, enum fc_e
                                            struct fc_xfsc_asset *out)
 {
     if (err == FC_E_WITHHELD)
-        fc_withheld_text(replica, &out->participant, &out->entry, out->lack, NULL);
+        fc_withheld_text(replica, &out->participant, &out->entry, out->lack, nullptr);
     else if (err == FC_E_MISSING)
         strcpy(out->lack, "The content has not reached this node yet.");
     else if (err == FC_E_CORRUPT)
@@ -122,7 +122,7 @@ enum fc_err fc_xfsc_by_id(struct fc_replica *replica, struct fc_span id,
 {
     struct key_lookup lookup = {replica, first, false, each, ctx};
     struct fc_hash key_hash = fc_key_hash(id);
-    struct fc_buf entry_buf = {0};
+    struct fc_buf entry_buf = {};
     struct fc_entry entry;
     enum fc_err err = FC_OK;
     if (first) {
@@ -227,7 +227,7 @@ enum publishers { PREFERRED = 1, OTHERS = 2, ANYONE = 3 };
 static enum fc_err report_matches(const struct match_list *match_list, unsigned categories,
                                   enum publishers publishers, fc_asset_found *each, void *ctx)
 {
-    struct fc_buf entry_buf = {0};
+    struct fc_buf entry_buf = {};
     struct fc_entry entry;
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < match_list->count && err == FC_OK; i++) {
@@ -271,7 +271,7 @@ static enum fc_err collect_about(struct match_list *match_list, enum publishers 
 
     if (err == FC_OK && (publishers & OTHERS)) {
         match_list->skip_preferred = true;
-        err = fc_asset_index_subject(match_list->replica, match_list->id, NULL, add_match,
+        err = fc_asset_index_subject(match_list->replica, match_list->id, nullptr, add_match,
                                      match_list);
     }
 
@@ -392,7 +392,7 @@ bool fc_xfsc_find(struct fc_http_call *call, struct fc_replica *replica, fc_http
     struct fc_hash caller;
     struct match_list keyed = {.replica = replica,
                                .id = fc_http_param(call, "id"),
-                               .first = fc_xfsc_caller(call, replica, &caller) ? &caller : NULL};
+                               .first = fc_xfsc_caller(call, replica, &caller) ? &caller : nullptr};
     *found = (struct fc_xfsc_found){.about = false};
     enum fc_err err = fc_xfsc_by_id(replica, keyed.id, keyed.first, add_match, &keyed);
     if (err == FC_OK && (!has_asset(&keyed) || is_squatted(&keyed))) {

@@ -54,7 +54,7 @@ static enum fc_err read_keyless(struct fc_span content, struct fc_document *docu
                                 enum fc_err err)
 {
     fc_document_finish(document);
-    enum fc_err retry_err = fc_document_index(content, document, NULL, NULL);
+    enum fc_err retry_err = fc_document_index(content, document, nullptr, nullptr);
     if (retry_err != FC_OK || err == FC_E_SUBJECT)
         return retry_err;
     const char *key = document->statements.key;
@@ -120,7 +120,7 @@ bool fc_xfsc_document(struct fc_http_call *call, bool is_entry, struct fc_buf *h
         if ((err == FC_E_SUBJECT || err == FC_E_BOUND) && !is_entry)
             err = read_keyless(*content, document, err);
         else if (err == FC_OK && is_entry)
-            err = fc_one_offer_check(NULL, *content, document, &error);
+            err = fc_one_offer_check(nullptr, *content, document, &error);
     }
 
     if (err != FC_OK && err != FC_E_NOMEM && is_of_other_type(type, body)) {
@@ -204,7 +204,7 @@ bool fc_xfsc_is_acceptable(struct fc_http_call *call, const struct fc_document *
         return false;
     if (!fc_xfsc_is_credential(document))
         return true;
-    enum fc_err err = fc_credential_check(content, NULL, fc_http_now_ms(call), &credential);
+    enum fc_err err = fc_credential_check(content, nullptr, fc_http_now_ms(call), &credential);
     if (err != FC_OK)
         fc_xfsc_refuse_err(call, err, "The credential cannot be checked");
     return err == FC_OK && fc_xfsc_is_valid_now(call, &credential);

@@ -40,7 +40,7 @@ static enum fc_err set_description(struct self_description *description,
 {
     description_finish(description);
     description->credential = *credential;
-    *credential = (struct fc_buf){0};
+    *credential = (struct fc_buf){};
     description->version = entry->version;
     fc_buf_append(&description->key, entry->key.data, entry->key.len);
     return fc_buf_check(&description->key);
@@ -52,12 +52,12 @@ static enum fc_err consider_credential(void *ctx, const struct fc_hash *particip
 {
     struct self_description *description = ctx;
     struct fc_document document;
-    struct fc_buf credential = {0};
+    struct fc_buf credential = {};
     enum fc_err err = FC_OK;
     if (entry->version > description->version &&
         fc_replica_content(description->replica, participant, &entry->key_hash, &credential) ==
             FC_OK &&
-        fc_document_index(fc_buf_span(&credential), &document, NULL, NULL) == FC_OK) {
+        fc_document_index(fc_buf_span(&credential), &document, nullptr, nullptr) == FC_OK) {
         const char *about = document.subject ? document.subject : "";
         bool describes_participant =
             document.kind && strcmp(document.kind, "participant") == 0 &&
@@ -76,7 +76,7 @@ static enum fc_err search_credentials(struct self_description *description,
                                       const struct fc_hash *participant, struct fc_span subject)
 {
     struct fc_query *query = malloc(sizeof *query);
-    struct fc_query_result *result = NULL;
+    struct fc_query_result *result = nullptr;
     if (!query)
         return FC_E_NOMEM;
 
@@ -118,7 +118,7 @@ static void load_description(const struct fc_participant *participant,
     char id_buf[FC_XFSC_URN_BYTES];
     struct fc_span id = fc_xfsc_participant_id(participant, id_buf);
     struct fc_hash key_hash = fc_key_hash(id);
-    struct fc_buf entry_buf = {0}, credential = {0};
+    struct fc_buf entry_buf = {}, credential = {};
     struct fc_entry entry;
     /* fc_xfsc_is_identity tests for a DID document. */
     bool has_entry = fc_replica_entry(description->replica, &participant->id, &key_hash, &entry_buf,
@@ -187,7 +187,7 @@ void fc_xfsc_members(struct fc_http_call *call)
 
     const struct fc_ledger *ledger = fc_replica_ledger(replica);
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_array(json, "items");
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
         fc_ledger_participant_at(ledger, i, &participant);
@@ -286,7 +286,7 @@ void fc_xfsc_users(struct fc_http_call *call)
     }
 
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_array(json, "items");
     fc_json_end(json);
     fc_json_uint(json, "totalCount", 0);
@@ -351,7 +351,7 @@ static bool has_did_document(struct fc_replica *replica, const struct fc_hash *p
                              const char *key)
 {
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
-    struct fc_buf entry_buf = {0};
+    struct fc_buf entry_buf = {};
     struct fc_entry entry;
     bool found = fc_replica_entry(replica, participant, &key_hash, &entry_buf, &entry) == FC_OK &&
                  fc_xfsc_is_identity(entry.media_type);
@@ -396,13 +396,13 @@ void fc_xfsc_member_renew(struct fc_http_call *call)
 {
     struct fc_replica *replica = fc_http_replica(call);
     struct fc_participant participant;
-    struct fc_document document = {.key = NULL};
-    struct fc_buf body_buf = {0};
+    struct fc_document document = {.key = nullptr};
+    struct fc_buf body_buf = {};
     struct fc_span content;
     if (authorise_write(call, replica, fc_xfsc_member_renew, &participant) &&
         fc_xfsc_document(call, true, &body_buf, &content, &document) &&
         fc_xfsc_is_acceptable(call, &document, content) &&
-        fc_xfsc_check_schema(call, content, NULL)) {
+        fc_xfsc_check_schema(call, content, nullptr)) {
         replace_description(call, replica, &participant, &document, content);
     }
     fc_document_finish(&document);

@@ -17,7 +17,7 @@ void fc_xfsc_refuse(struct fc_http_call *call, unsigned status, const char *code
     vsnprintf(message, sizeof message, format, args);
     va_end(args);
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "code", code);
     fc_json_text(json, "message", message);
     fc_json_end(json);

@@ -37,12 +37,12 @@ void fc_xfsc_schemas(struct fc_http_call *call)
     if (!fc_http_ruleset(call, &rules))
         return;
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     for (enum schema_type type = ONTOLOGY; type < TYPES; type++) {
         fc_json_array(json, types[type].list_name);
         for (uint32_t i = 0; rules && i < fc_ruleset_files(rules)->count; i++)
             if (type_of(rules, i) == type)
-                fc_json_span(json, NULL, fc_ruleset_files(rules)->items[i].name);
+                fc_json_span(json, nullptr, fc_ruleset_files(rules)->items[i].name);
         fc_json_end(json);
     }
     fc_json_end(json);
@@ -58,7 +58,7 @@ void fc_xfsc_schema(struct fc_http_call *call)
     if (!fc_http_ruleset(call, &rules))
         return;
     const struct fc_ruleset_file *file =
-        rules ? fc_ruleset_files_find(fc_ruleset_files(rules), fc_http_param(call, "id")) : NULL;
+        rules ? fc_ruleset_files_find(fc_ruleset_files(rules), fc_http_param(call, "id")) : nullptr;
     if (!file || file->role == FC_RULESET_CONTEXT)
         fc_xfsc_refuse(call, 404, "not_found_error", "The rules in force have no such schema.");
     else if (fc_http_query(call, "version", &version))
@@ -87,8 +87,8 @@ static void destroy_composite(void *kept)
 
 static enum fc_err write_turtle(struct fc_rdf *graph, struct fc_buf *out)
 {
-    struct fc_rdf_turtle *writer = NULL;
-    char *text = NULL;
+    struct fc_rdf_turtle *writer = nullptr;
+    char *text = nullptr;
     size_t len = 0;
     FILE *stream = open_memstream(&text, &len);
     enum fc_err err = stream ? fc_rdf_turtle_create(stream, &writer) : FC_E_NOMEM;
@@ -113,11 +113,11 @@ static void merge_schemas(void *kept)
     struct composite *composite = kept;
     const struct fc_ruleset_files *files = fc_ruleset_files(composite->rules);
     struct fc_error error;
-    struct fc_rdf *graph = NULL;
+    struct fc_rdf *graph = nullptr;
     enum fc_err err = fc_rdf_create(&graph);
     for (uint32_t i = 0; i < files->count && err == FC_OK; i++)
         if (type_of(composite->rules, i) == composite->type)
-            err = fc_ruleset_file_read(&files->items[i], graph, NULL, &error);
+            err = fc_ruleset_file_read(&files->items[i], graph, nullptr, &error);
     if (err == FC_OK) {
         fc_rdf_sort(graph);
         err = write_turtle(graph, &composite->turtle);

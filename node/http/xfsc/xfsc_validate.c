@@ -15,7 +15,7 @@ enum { ASSETS_PER_REQUEST = 20 }; /* at most, as in XFSC */
  * them. `judged` may be NULL. */
 bool fc_xfsc_check_schema(struct fc_http_call *call, struct fc_span content, bool *judged)
 {
-    struct fc_http_validation result = {0};
+    struct fc_http_validation result = {};
     char text[FC_HTTP_VALIDATION_TEXT_BYTES];
     bool verify = false, strict = false;
     if (!fc_xfsc_query_bool(call, "verifySchema", &verify) ||
@@ -99,8 +99,8 @@ static bool load_asset(struct fc_http_call *call, struct request *request, const
 
     /* fc_xfsc_called visits the entries that have the id as their key or subject, the best first.
      * FC_E_BOUND only means that it did not visit them all. */
-    enum fc_err err = fc_xfsc_called(request->replica, fc_span_str(id), has_caller ? &caller : NULL,
-                                     select_first_present, request);
+    enum fc_err err = fc_xfsc_called(request->replica, fc_span_str(id),
+                                     has_caller ? &caller : nullptr, select_first_present, request);
     if (request->found && (err == FC_OK || err == FC_E_BOUND))
         err = read_content(request, fc_buf_span(&request->key), &request->content);
     if (err != FC_OK)
@@ -117,7 +117,7 @@ static void add_violations(struct fc_json *json, const struct fc_conformance *ve
     for (uint32_t i = 0; i < verdict->result_count; i++) {
         const struct fc_violation *violation = &verdict->results[i];
         (void)snprintf(text, sizeof text, "%s. %s", violation->problem, violation->fix);
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         if (violation->focus)
             fc_json_text(json, "focusNode", violation->focus);
         if (violation->path)
@@ -170,7 +170,7 @@ static bool check_all_shapes_named(struct fc_http_call *call, const struct reque
 static void reply_report(struct fc_http_call *call, struct request *request)
 {
     const struct fc_ruleset_files *files = fc_ruleset_files(request->rules);
-    struct fc_buf violations = {0};
+    struct fc_buf violations = {};
     fc_json_end(request->violations);
     if (fc_json_write(request->violations, &violations) != FC_OK) {
         fc_buf_finish(&violations);
@@ -179,22 +179,22 @@ static void reply_report(struct fc_http_call *call, struct request *request)
     }
 
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_array(json, "assetIds");
     for (size_t i = 0; i < fc_json_count(request->assets); i++)
-        fc_json_text(json, NULL, text_at(request->assets, i));
+        fc_json_text(json, nullptr, text_at(request->assets, i));
     fc_json_end(json);
     fc_json_array(json, "schemaIds");
     for (uint32_t i = 0; i < files->count; i++)
         if (is_applied(request, &files->items[i]))
-            fc_json_span(json, NULL, files->items[i].name);
+            fc_json_span(json, nullptr, files->items[i].name);
     fc_json_end(json);
 
     fc_json_bool(json, "conforms", !request->violated);
     fc_json_time(json, "validatedAt", fc_http_now_ms(call));
     /* XFSC's format requires an id here. Results are not stored, so it is always 0. */
     fc_json_array(json, "validationResultIds");
-    fc_json_uint(json, NULL, 0);
+    fc_json_uint(json, nullptr, 0);
     fc_json_end(json);
     fc_json_object(json, "report");
     fc_json_bool(json, "conforms", !request->violated);
@@ -255,9 +255,9 @@ static bool is_list_of_texts(const struct fc_json_value *list)
 /* Returns false after sending an error response. */
 static bool read_request(struct fc_http_call *call, struct request *request)
 {
-    const char *problem = NULL;
-    if (fc_json_parse(fc_http_body(call), &request->body, NULL) != FC_OK)
-        request->body = NULL;
+    const char *problem = nullptr;
+    if (fc_json_parse(fc_http_body(call), &request->body, nullptr) != FC_OK)
+        request->body = nullptr;
     request->assets = fc_json_get(request->body, "assetIds");
     request->schemas = fc_json_get(request->body, "schemaIds");
     const size_t asset_count = fc_json_count(request->assets),
@@ -294,7 +294,7 @@ void fc_xfsc_validate(struct fc_http_call *call)
     if (!request)
         return;
     request->violations = fc_json_create();
-    fc_json_array(request->violations, NULL);
+    fc_json_array(request->violations, nullptr);
     if (read_request(call, request))
         validate_next_asset(call);
 }

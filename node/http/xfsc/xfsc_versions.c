@@ -74,7 +74,7 @@ static void reply_past_version(struct fc_http_call *call, const struct requested
     const struct fc_xfsc_version *version =
         &requested->history.versions[requested->history.count - number];
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_span(json, "id", fc_http_param(call, "id"));
     fc_json_text(json, "status", fc_xfsc_status_name(version->status));
     fc_json_span(json, "issuer", requested->asset.publisher);
@@ -84,7 +84,8 @@ static void reply_past_version(struct fc_http_call *call, const struct requested
     fc_json_text(json, "contentType", version->media_type);
     fc_json_uint(json, "fileSize", version->size);
     fc_xfsc_published_by(json, &requested->participant);
-    fc_xfsc_warnings(json, "The content of this version is no longer stored on this node.", NULL);
+    fc_xfsc_warnings(json, "The content of this version is no longer stored on this node.",
+                     nullptr);
     fc_json_end(json);
     fc_http_reply_json(call, 200, json);
 }
@@ -149,9 +150,9 @@ static bool is_on_page(const struct pagination *page, uint64_t index)
 static void write_issuer(struct fc_json *json, const char *name,
                          const struct requested_asset *requested, bool current)
 {
-    struct fc_document document = {.key = NULL};
+    struct fc_document document = {.key = nullptr};
     if (current && requested->asset.content.len > 0 &&
-        fc_document_index(requested->asset.content, &document, NULL, NULL) == FC_OK &&
+        fc_document_index(requested->asset.content, &document, nullptr, nullptr) == FC_OK &&
         document.issuer) {
         fc_json_text(json, name, document.issuer);
     } else {
@@ -164,7 +165,7 @@ static void write_version(struct fc_json *json, const struct requested_asset *re
                           unsigned index)
 {
     const struct fc_xfsc_version *version = &requested->history.versions[index];
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_uint(json, "version", requested->history.count - index);
     fc_json_time(json, "createdAt", version->time_ms);
     write_issuer(json, "createdBy", requested, index == 0);
@@ -175,7 +176,7 @@ static void write_version(struct fc_json *json, const struct requested_asset *re
 
 static void write_history_warnings(struct fc_json *json, const struct requested_asset *requested)
 {
-    const char *no_content = NULL, *incomplete = NULL;
+    const char *no_content = nullptr, *incomplete = nullptr;
     if (requested->history.count > 1)
         no_content = "This node does not store the content of earlier versions.";
     if (!requested->history.complete)
@@ -191,7 +192,7 @@ void fc_xfsc_versions(struct fc_http_call *call)
     struct pagination page;
     if (read_pagination(call, &page) && find_requested(call, fc_xfsc_versions, &requested)) {
         struct fc_json *json = fc_json_create();
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_span(json, "id", fc_http_param(call, "id"));
         fc_json_uint(json, "total", requested.history.count);
         fc_json_array(json, "versions");
@@ -215,12 +216,12 @@ static void write_statement(struct fc_json *json, const struct requested_asset *
 {
     const struct fc_xfsc_version *version = &requested->history.versions[index];
     struct fc_json *statement = fc_json_create();
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     char name[FC_KEY_BYTES_MAX + NUMBER_BYTES];
     int len = (int)(id.len < FC_KEY_BYTES_MAX ? id.len : FC_KEY_BYTES_MAX);
     unsigned number = requested->history.count - index;
 
-    fc_json_object(statement, NULL);
+    fc_json_object(statement, nullptr);
     fc_json_object(statement, "@context");
     fc_json_text(statement, "prov", "http://www.w3.org/ns/prov#");
     fc_json_end(statement);
@@ -255,7 +256,7 @@ static void write_provenance(struct fc_json *json, const struct requested_asset 
     bool first = number == 1 && requested->history.complete;
     fc_hex(version->head.b, 32, name + strlen(name) - 64); /* overwrites the zeros */
 
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_uint(json, "id", number);
     fc_json_span(json, "assetId", id);
     fc_json_uint(json, "assetVersion", number);
@@ -278,7 +279,7 @@ void fc_xfsc_provenance(struct fc_http_call *call)
     uint64_t total = 0;
     if (read_pagination(call, &page) && find_requested(call, fc_xfsc_provenance, &requested)) {
         struct fc_json *json = fc_json_create();
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_array(json, "items");
         for (unsigned i = 0; i < requested.history.count; i++) {
             bool known = !fc_hash_is_zero(&requested.history.versions[i].head);

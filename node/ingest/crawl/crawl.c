@@ -91,7 +91,7 @@ static enum fc_err accept_body(struct crawler *crawler, struct fc_crawl_page *pa
 {
     const struct fc_crawl_setup *setup = crawler->setup;
     const struct fc_fetch_head *head = &download->head;
-    struct fc_spill_text body = {0};
+    struct fc_spill_text body = {};
     enum fc_err err = fc_page_set_headers(page, head->type, head->etag, head->modified);
     if (err == FC_OK)
         err = fc_page_set_redirect(page, head->url);
@@ -178,7 +178,7 @@ static enum fc_err queue_page(struct crawler *crawler, const char *url)
     enum fc_err err = fc_page_list_add(&crawl->pages, &crawl->count, &crawl->cap, url);
     if (err != FC_OK)
         return err;
-    return fc_hash_map_add(&crawler->queued_urls, fc_span(&digest, sizeof digest), NULL, 0);
+    return fc_hash_map_add(&crawler->queued_urls, fc_span(&digest, sizeof digest), nullptr, 0);
 }
 
 /* Queues the page's links that are not queued yet. If the page ends too long a chain of pages
@@ -224,11 +224,11 @@ static enum fc_err crawl_page(struct crawler *crawler, size_t index, bool ignore
     struct fc_crawl_page page = crawl->pages[index];
     const struct fc_crawl_page *resumed = fc_page_list_find(&crawler->resumed, page.url);
     const struct fc_crawl_page *previous =
-        ignore_cache ? NULL : fc_page_list_find(&crawler->previous, page.url);
+        ignore_cache ? nullptr : fc_page_list_find(&crawler->previous, page.url);
     enum fc_err err = FC_OK;
     if (previous && crawl->keeps_bodies &&
         !fc_page_file_exists(crawler->setup->folder, previous->file))
-        previous = NULL; /* its body was lost */
+        previous = nullptr; /* its body was lost */
 
     if (resumed) {
         err = reuse_resumed(&page, resumed);
@@ -406,7 +406,7 @@ static enum fc_err load_resumable(struct crawler *crawler)
         return err;
     if (asprintf(&path, "%s/pages/got.ndjson", crawler->setup->folder) < 0)
         return FC_E_NOMEM;
-    bool old = stat(path, &status) == 0 && time(NULL) - status.st_mtime > RESUMABLE_S;
+    bool old = stat(path, &status) == 0 && time(nullptr) - status.st_mtime > RESUMABLE_S;
     free(path);
     /* If there is nothing to resume, delete the bodies that the last finished harvest does not
      * use. */
@@ -501,10 +501,10 @@ enum fc_err fc_crawl_discard(const struct fc_crawl *crawl)
 
 enum fc_err fc_crawl_forget(const struct fc_crawl *crawl)
 {
-    enum fc_err err = fc_page_list_write(crawl->folder, "seen.ndjson", NULL, 0);
+    enum fc_err err = fc_page_list_write(crawl->folder, "seen.ndjson", nullptr, 0);
     if (err != FC_OK)
         return err;
-    return fc_page_files_keep_only(crawl->folder, NULL, 0);
+    return fc_page_files_keep_only(crawl->folder, nullptr, 0);
 }
 
 void fc_crawl_finish(struct fc_crawl *crawl)

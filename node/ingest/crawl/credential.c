@@ -60,7 +60,7 @@ enum fc_err fc_credential_read_secret(const char *what, const char *path, struct
 enum fc_err fc_credential_create(const struct fc_source *source,
                                  struct fc_crawl_credential **credential, struct fc_error *error)
 {
-    *credential = NULL;
+    *credential = nullptr;
     if (!fc_source_has_credential(source))
         return FC_OK;
     struct fc_crawl_credential *created = calloc(1, sizeof *created);
@@ -122,7 +122,7 @@ static enum fc_err get_token(struct fc_crawl_credential *credential, struct fc_b
 static enum fc_err get_header(struct fc_crawl_credential *credential, struct fc_buf *header,
                               struct fc_error *error)
 {
-    struct fc_buf token = {0};
+    struct fc_buf token = {};
     enum fc_err err = get_token(credential, &token, error);
     if (err == FC_OK && !trim_to_line(&token)) {
         err =
@@ -165,9 +165,9 @@ static enum fc_err fetch_with_header(struct fc_crawl_credential *credential, con
                                      unsigned *status, struct fc_error *error)
 {
     struct fc_fetch_request authorized = *request;
-    struct fc_buf header = {0};
+    struct fc_buf header = {};
     if (!has_header(credential) || !fc_fetch_is_same_server(source_url, request->url)) {
-        authorized.authorization = NULL;
+        authorized.authorization = nullptr;
         return fc_fetch_ask(fetch, &authorized, out, head, status, error);
     }
     enum fc_err err = get_header(credential, &header, error);
@@ -189,7 +189,7 @@ static enum fc_err scrub_file(const char *key, FILE *file)
     const off_t len = fflush(file) == 0 ? ftello(file) : -1;
     if (len <= 0)
         return len == 0 ? FC_OK : fc_file_error(errno);
-    uint8_t *text = mmap(NULL, (size_t)len, PROT_READ | PROT_WRITE, MAP_SHARED, fileno(file), 0);
+    uint8_t *text = mmap(nullptr, (size_t)len, PROT_READ | PROT_WRITE, MAP_SHARED, fileno(file), 0);
     if (text == MAP_FAILED)
         return fc_file_error(errno);
     const off_t kept = (off_t)fc_url_key_scrub(key, text, (size_t)len);
@@ -221,7 +221,7 @@ enum fc_err fc_credential_fetch(struct fc_crawl_credential *credential, const ch
     /* A request is conditional only if it goes to the URL of the cached response. */
     if (keyed.url == url && request->known) {
         known = *request->known;
-        keyed.known = fc_url_key_add(request->known->url, key, known.url) ? &known : NULL;
+        keyed.known = fc_url_key_add(request->known->url, key, known.url) ? &known : nullptr;
     }
 
     const enum fc_err err =
@@ -242,7 +242,7 @@ const char *fc_credential_explain_refusal(const struct fc_crawl_credential *used
         return "the server refused access for legal reasons, perhaps to this node's country: ask "
                "its operator";
     if (status != 401 && status != 403)
-        return NULL;
+        return nullptr;
     if (!used && status == 403)
         return "the server refused access: it may block programs or this node's address, so ask "
                "its operator. If it requires a token: put one in a file and add the source with "

@@ -38,7 +38,7 @@ bool fc_newest_has(const struct fc_rdf *rdf, const char *name, struct fc_span by
 {
     size_t count = 0;
     const fc_rdf_id id = fc_rdf_find_iri(rdf, name);
-    const struct fc_rdf_triple *versions = id == FC_RDF_NONE ? NULL : fc_rdf_of(rdf, id, &count);
+    const struct fc_rdf_triple *versions = id == FC_RDF_NONE ? nullptr : fc_rdf_of(rdf, id, &count);
     for (size_t i = 0; i < count; i++)
         if (fc_span_eq(fc_rdf_term(rdf, versions[i].o).text, bytes))
             return true;

@@ -99,11 +99,11 @@ static bool mentions_rate_limit(struct fc_span body)
 static void examine_error_body(struct fc_page_download *download)
 {
     const struct fc_fetch_head *head = &download->head;
-    struct fc_spill_text body = {0};
+    struct fc_spill_text body = {};
     bool saved = fc_page_file_read(download->setup->folder, download->file, &body) == FC_OK;
     const struct fc_source_page page = {download->url, head->url, head->type, head->next,
                                         fc_spill_text_span(&body)};
-    download->bot_check = saved ? fc_cause_bot_check(page.body) : NULL;
+    download->bot_check = saved ? fc_cause_bot_check(page.body) : nullptr;
     download->head.throttled |= mentions_rate_limit(page.body);
     if (saved && body.len > 0 && may_be_protocol_error(download) &&
         download->setup->harvester->recognises(&page))
@@ -129,16 +129,16 @@ static enum fc_err attempt_download(struct fc_page_download *download,
         return fc_error_set(error, err, "%s: %s", folder, fc_err_text(err));
 
     /* libcurl delivers large chunks, and a stdio buffer would split each into two writes. */
-    (void)setvbuf(draft.stream, NULL, _IONBF, 0);
+    (void)setvbuf(draft.stream, nullptr, _IONBF, 0);
     request.file = draft.stream;
     request.bytes_max = disk_limit < size_limit ? disk_limit : size_limit;
     err = fc_credential_fetch(download->setup->credential, download->setup->url, download->fetch,
-                              &request, NULL, &download->head, &download->status, error);
+                              &request, nullptr, &download->head, &download->status, error);
 
     /* `err` is the result of the request, and `close_err` that of saving the file. The file is kept
      * only if there is a body. */
     bool has_body = err == FC_OK && download->status != 304;
-    download->bot_check = NULL;
+    download->bot_check = nullptr;
     enum fc_err close_err = fc_file_draft_close(&draft, 0600, has_body);
     if (has_body && close_err == FC_OK && download->status != 200)
         examine_error_body(download);
@@ -153,13 +153,13 @@ static enum fc_err attempt_download(struct fc_page_download *download,
 enum fc_err fc_page_download_run(struct fc_page_download *download, struct fc_error *error)
 {
     const struct fc_crawl_setup *setup = download->setup;
-    struct fc_buf message = {0};
+    struct fc_buf message = {};
     enum fc_err err = setup->harvester->build_post_body
                           ? setup->harvester->build_post_body(download->url, &message)
                           : FC_OK;
     const struct fc_fetch_request request = {.url = download->url,
                                              .known = &download->cached,
-                                             .type = message.len > 0 ? "application/json" : NULL,
+                                             .type = message.len > 0 ? "application/json" : nullptr,
                                              .body = fc_buf_span(&message)};
     /* A single document gets one attempt: if it fails, its stored copy stands in. */
     bool is_single_document =

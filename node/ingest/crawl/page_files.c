@@ -13,7 +13,7 @@
 static char *path_of(const char *folder, unsigned file)
 {
     char *path;
-    return asprintf(&path, "%s/pages/%u", folder, file) < 0 ? NULL : path;
+    return asprintf(&path, "%s/pages/%u", folder, file) < 0 ? nullptr : path;
 }
 
 enum fc_err fc_page_files_create(const char *folder)
@@ -62,7 +62,7 @@ void fc_page_file_remove(const char *folder, unsigned file)
 
 bool fc_page_file_exists(const char *folder, unsigned file)
 {
-    char *path = file > 0 ? path_of(folder, file) : NULL;
+    char *path = file > 0 ? path_of(folder, file) : nullptr;
     bool exists = path && access(path, R_OK) == 0;
     free(path);
     return exists;
@@ -91,7 +91,7 @@ enum fc_err fc_page_files_keep_only(const char *folder, const struct fc_crawl_pa
         const struct dirent *entry = readdir(dir);
         if (!entry)
             break;
-        unsigned file = (unsigned)strtoul(entry->d_name, NULL, 10);
+        unsigned file = (unsigned)strtoul(entry->d_name, nullptr, 10);
         if (file > 0 && !bsearch(&file, kept, count, sizeof *kept, fc_compare_u32))
             (void)unlinkat(dirfd(dir), entry->d_name, 0);
     }

@@ -59,7 +59,7 @@ enum fc_err fc_page_set_redirect(struct fc_crawl_page *page, const char *url)
     if (url && url[0] && strcmp(url, page->url) != 0)
         return set_text(&page->redirected_url, url);
     free(page->redirected_url);
-    page->redirected_url = NULL;
+    page->redirected_url = nullptr;
     return FC_OK;
 }
 
@@ -103,8 +103,8 @@ static enum fc_err read_line(struct fc_page_list *list, struct fc_span line)
 {
     struct fc_json_value *value;
     uint64_t file = 0, waste = 0;
-    enum fc_err err = fc_json_parse(line, &value, NULL);
-    const char *url = err == FC_OK ? fc_json_get_text(value, "url") : NULL;
+    enum fc_err err = fc_json_parse(line, &value, nullptr);
+    const char *url = err == FC_OK ? fc_json_get_text(value, "url") : nullptr;
     if (err == FC_OK && url)
         err = fc_page_list_add(&list->pages, &list->count, &list->cap, url);
     else if (err == FC_E_JSON) /* truncated by a crash */
@@ -139,7 +139,7 @@ static int by_url(const void *a, const void *b)
 
 enum fc_err fc_page_list_read(const char *folder, const char *file, struct fc_page_list *list)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     char *path = fc_path_join(folder, file);
     *list = (struct fc_page_list){.count = 0};
     enum fc_err err = path ? fc_file_read(path, LIST_BYTES_MAX, &text) : FC_E_NOMEM;
@@ -164,7 +164,7 @@ const struct fc_crawl_page *fc_page_list_find(const struct fc_page_list *list, c
 {
     const struct fc_crawl_page key = {.url = (char *)(uintptr_t)url};
     if (list->count == 0)
-        return NULL;
+        return nullptr;
     return bsearch(&key, list->pages, list->count, sizeof *list->pages, by_url);
 }
 
@@ -173,7 +173,7 @@ const struct fc_crawl_page *fc_page_list_find(const struct fc_page_list *list, c
 static enum fc_err put_line(const struct fc_crawl_page *page, struct fc_buf *out)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "url", page->url);
     fc_json_text(json, "type", page->type);
     fc_json_text(json, "etag", page->etag);
@@ -188,7 +188,7 @@ static enum fc_err put_line(const struct fc_crawl_page *page, struct fc_buf *out
         fc_json_bool(json, "erased", true);
     fc_json_array(json, "links");
     for (size_t i = 0; i < page->link_count; i++)
-        fc_json_text(json, NULL, page->links[i]);
+        fc_json_text(json, nullptr, page->links[i]);
     fc_json_end(json);
     fc_json_end(json);
     enum fc_err err = fc_json_write(json, out);
@@ -200,7 +200,7 @@ static enum fc_err put_line(const struct fc_crawl_page *page, struct fc_buf *out
 enum fc_err fc_page_list_append(const char *folder, const char *file,
                                 const struct fc_crawl_page *page)
 {
-    struct fc_buf line = {0};
+    struct fc_buf line = {};
     char *path = fc_path_join(folder, file);
     enum fc_err err = path ? put_line(page, &line) : FC_E_NOMEM;
     int fd = err == FC_OK ? open(path, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0600) : -1;
@@ -216,7 +216,7 @@ enum fc_err fc_page_list_append(const char *folder, const char *file,
 enum fc_err fc_page_list_write(const char *folder, const char *file,
                                const struct fc_crawl_page *pages, size_t count)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     char *path = fc_path_join(folder, file);
     enum fc_err err = path ? FC_OK : FC_E_NOMEM;
     for (size_t i = 0; i < count && err == FC_OK; i++)

@@ -45,7 +45,7 @@ enum fc_err fc_token_service_create(const struct fc_token_supply *supply, struct
                                          .no_redirects = true};
     struct fc_token_service *created = calloc(1, sizeof *created);
     enum fc_err err = created ? fc_fetch_create(&setup, &created->fetch) : FC_E_NOMEM;
-    *service = NULL;
+    *service = nullptr;
     if (err != FC_OK) {
         free(created);
         return err;
@@ -84,7 +84,7 @@ static void put_field(struct fc_buf *form, const char *name, struct fc_span valu
  * first (RFC 6749, section 2.3.1), which matters because an id that is a DID contains colons. */
 static void put_basic(const struct fc_token_service *service, struct fc_buf *header)
 {
-    struct fc_buf pair = {0};
+    struct fc_buf pair = {};
     fc_percent_encode(fc_span_str(service->supply->client_id), &pair);
     fc_buf_text(&pair, ":");
     fc_percent_encode(service->secret, &pair);
@@ -102,7 +102,7 @@ static enum fc_err post_token_request(struct fc_token_service *service, bool in_
                                       struct fc_error *error)
 {
     const struct fc_token_supply *supply = service->supply;
-    struct fc_buf form = {0}, header = {0}, body = {0};
+    struct fc_buf form = {}, header = {}, body = {};
     fc_buf_text(&form, "grant_type=client_credentials");
     if (in_form) {
         put_field(&form, "client_id", fc_span_str(supply->client_id));
@@ -121,8 +121,8 @@ static enum fc_err post_token_request(struct fc_token_service *service, bool in_
     enum fc_err err = FC_E_NOMEM;
     if (!form.failed && !header.failed)
         err = fc_fetch_ask(service->fetch, &request, &body, &service->head, status, error);
-    if (err != FC_OK || fc_json_parse(fc_buf_span(&body), response, NULL) != FC_OK)
-        *response = NULL;
+    if (err != FC_OK || fc_json_parse(fc_buf_span(&body), response, nullptr) != FC_OK)
+        *response = nullptr;
 
     fc_token_wipe_buffer(&form);
     fc_token_wipe_buffer(&header);
@@ -181,9 +181,9 @@ static enum fc_err explain_failure(unsigned status, const struct fc_json_value *
 enum fc_err fc_token_service_get(struct fc_token_service *service, struct fc_buf *token,
                                  struct fc_error *error)
 {
-    struct fc_json_value *response = NULL;
+    struct fc_json_value *response = nullptr;
     unsigned status = 0;
-    struct fc_error cause = {0};
+    struct fc_error cause = {};
     enum fc_err err = request_token(service, &status, &response, &cause);
     const char *text = fc_json_get_text(response, "access_token");
     const char *type = fc_json_get_text(response, "token_type");

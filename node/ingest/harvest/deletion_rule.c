@@ -330,8 +330,8 @@ static enum fc_err delete_proven(struct pass *pass, bool may_delete,
                                  struct fc_deletion_result *result)
 {
     const struct fc_harvest *harvest = pass->rule->harvest;
-    struct fc_harvest_names gone = {0};
-    struct fc_harvest_keys gone_keys = {0};
+    struct fc_harvest_names gone = {};
+    struct fc_harvest_keys gone_keys = {};
     size_t count = 0;
     enum fc_err err = partition_missing(pass, may_delete, &gone, &gone_keys, &result->kept);
     if (harvest->dry_run)

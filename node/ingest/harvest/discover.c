@@ -12,7 +12,6 @@
  * succeeds. */
 #include "node/ingest/harvest/discover.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -71,12 +70,12 @@ static enum fc_err check_access(struct search *search, const struct fc_source_pa
     struct fc_discovery *discovery = search->discovery;
     char first[FC_FETCH_URL_BYTES] = "";
     const struct fc_source_link_sink link_sink = {first, store_if_first};
-    struct fc_buf body = {0}, response = {0};
+    struct fc_buf body = {}, response = {};
     struct fc_fetch_head *head = calloc(1, sizeof *head);
     unsigned status = 0;
     enum fc_err err = head ? FC_OK : FC_E_NOMEM;
     if (discovery->harvester->find_next_pages)
-        discovery->harvester->find_next_pages(NULL, page, &link_sink);
+        discovery->harvester->find_next_pages(nullptr, page, &link_sink);
     if (err == FC_OK && first[0])
         err = discovery->harvester->build_post_body(first, &body);
 
@@ -84,7 +83,7 @@ static enum fc_err check_access(struct search *search, const struct fc_source_pa
         .url = first, .type = "application/json", .body = fc_buf_span(&body)};
     if (err == FC_OK && body.len > 0)
         err = fc_credential_fetch(discovery->credential, search->start_url, search->fetch, &request,
-                                  &response, head, &status, NULL);
+                                  &response, head, &status, nullptr);
 
     search->denied = status == 401 || status == 403;
     if (search->denied)
@@ -124,8 +123,8 @@ static enum fc_err probe_url(struct search *search, const char *url)
                             &search->body, search->head, &status, &discovery->error);
     const struct fc_fetch_head *head = search->head;
     const struct fc_source_page page = {
-        url,  head->url,        head->type, head->next, fc_buf_span(&search->body),
-        NULL, search->start_url};
+        url,     head->url,        head->type, head->next, fc_buf_span(&search->body),
+        nullptr, search->start_url};
 
     search->status = status;
     search->unanswered = status == 0 ? search->unanswered + 1 : 0;

@@ -1,5 +1,4 @@
 /* Finds the link to a catalogue among the <link rel="alternate"> tags of a web page. */
-#include <stdbool.h>
 #include <stddef.h>
 #include <string.h>
 #include <strings.h>
@@ -44,7 +43,7 @@ static struct fc_span attribute_value(struct fc_span tag, const char *name)
         bool matches =
             at - start == len && strncasecmp((const char *)tag.data + start, name, len) == 0;
 
-        struct fc_span value = {NULL, 0};
+        struct fc_span value = {nullptr, 0};
         if (at < tag.len && tag.data[at] == '=')
             value = read_value(tag, &at);
         if (matches)
@@ -52,7 +51,7 @@ static struct fc_span attribute_value(struct fc_span tag, const char *name)
         if (at == start)
             at++;
     }
-    return fc_span(NULL, 0);
+    return fc_span(nullptr, 0);
 }
 
 /* Whether the tag has rel="alternate", and a type that names a supported RDF syntax. */

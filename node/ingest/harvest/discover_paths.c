@@ -1,6 +1,5 @@
 #include "node/ingest/harvest/discover_paths.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <string.h>
 
@@ -65,5 +64,5 @@ const char *fc_discover_path_at(size_t index)
             }
         }
     }
-    return NULL;
+    return nullptr;
 }

@@ -59,7 +59,7 @@ static uint64_t digest_page(uint64_t digest, const char *timestamp_prefix,
     const uint8_t *at =
         timestamp_prefix && body.len > 0
             ? memmem(body.data, body.len, timestamp_prefix, strlen(timestamp_prefix))
-            : NULL;
+            : nullptr;
     const size_t time_start = at ? (size_t)(at - body.data) + strlen(timestamp_prefix) : body.len;
     size_t time_end = time_start;
     while (time_end < body.len && body.data[time_end] &&
@@ -96,7 +96,7 @@ static enum fc_err examine_page(void *ctx, const struct fc_fetch_head *head, str
         first && download->harvester->find_next_pages ? &download->catalogue : &scratch;
     /* A harvester with `build_post_body` keeps state in its URLs' fragments, so it needs exact
      * links. */
-    struct link_collector collector = {download->harvester->build_post_body != NULL, page,
+    struct link_collector collector = {download->harvester->build_post_body != nullptr, page,
                                        fc_crawl_page_base(page), FC_OK};
     const struct fc_source_link_sink next_pages = {&collector, add_link};
     const struct fc_source_page response = {
@@ -158,7 +158,7 @@ static void record_lost(struct fc_inventory *inventory, const struct fc_crawl_pa
     if (lost->gone)
         fc_inventory_report_deletion(inventory, id);
     else
-        fc_inventory_record(inventory, id, NULL);
+        fc_inventory_record(inventory, id, nullptr);
 }
 
 /* Warns that a document that the catalogue lists could not be downloaded or parsed. */
@@ -178,7 +178,7 @@ static void report_failed(struct fc_download *download, const struct fc_crawl_pa
  * NULL. */
 static enum fc_err rename_redirected_pages(const struct fc_crawl *crawl, struct fc_rdf *rdf)
 {
-    fc_rdf_id *renames = NULL; /* the new id for each term id; allocated on first use */
+    fc_rdf_id *renames = nullptr; /* the new id for each term id; allocated on first use */
     for (size_t i = 0; rdf && i < crawl->count; i++) {
         const struct fc_crawl_page *page = &crawl->pages[i];
         fc_rdf_id linked_id = page->redirected_url ? fc_rdf_find_iri(rdf, page->url) : FC_RDF_NONE;
@@ -210,7 +210,7 @@ static enum fc_err assemble_catalogue(struct fc_download *download, struct fc_er
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < download->crawl.count && err == FC_OK; i++) {
         const struct fc_crawl_page *page = &download->crawl.pages[i];
-        struct fc_spill_text body = {0};
+        struct fc_spill_text body = {};
         if (page->problem)
             report_failed(download, page);
         else if (page->lost)
@@ -224,7 +224,7 @@ static enum fc_err assemble_catalogue(struct fc_download *download, struct fc_er
         err = fc_crawl_read_body(&download->crawl, page, &body);
         const struct fc_source_page response = {
             page->url, fc_crawl_page_base(page), page->type, "", fc_spill_text_span(&body),
-            NULL,      download->given_url};
+            nullptr,   download->given_url};
         if (err == FC_OK)
             err = download->harvester->read(&download->catalogue, &response, error);
         fc_spill_text_finish(&body);
@@ -256,7 +256,7 @@ static enum fc_err detect_repeat(struct fc_download *download)
     uint64_t digest = crawl->missing[0] ? 0 : download->digest_seed;
     for (size_t i = 0; i < crawl->count && digest; i++) {
         const struct fc_crawl_page *page = &crawl->pages[i];
-        struct fc_spill_text body = {0};
+        struct fc_spill_text body = {};
         const bool has_body =
             !page->lost && !page->problem && fc_crawl_read_body(crawl, page, &body) == FC_OK;
         const struct fc_source_page response = {page->url, fc_crawl_page_base(page), page->type, "",

@@ -10,12 +10,12 @@
 /* Runs in the child: waits until the parent's end of the pipe closes, then removes the folder. It
  * blocks all signals, to survive those that end the parent, and closes the inherited descriptors,
  * so as not to hold the parent's locks and connections. */
-static _Noreturn void await_and_remove(int pipe, const char *folder)
+[[noreturn]] static void await_and_remove(int pipe, const char *folder)
 {
     sigset_t all;
     char byte;
     (void)sigfillset(&all);
-    (void)pthread_sigmask(SIG_BLOCK, &all, NULL);
+    (void)pthread_sigmask(SIG_BLOCK, &all, nullptr);
     if (dup2(pipe, STDIN_FILENO) < 0)
         _exit(1);
     closefrom(STDOUT_FILENO);
@@ -47,7 +47,7 @@ void fc_folder_guard_finish(struct fc_folder_guard *guard)
     if (guard->child == 0)
         return;
     (void)close(guard->pipe);
-    while (waitpid(guard->child, NULL, 0) < 0 && errno == EINTR) {
+    while (waitpid(guard->child, nullptr, 0) < 0 && errno == EINTR) {
     }
     guard->child = 0;
 }

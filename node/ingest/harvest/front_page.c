@@ -5,7 +5,6 @@
 #include "node/ingest/harvest/front_page.h"
 
 #include <ctype.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 #include <string.h>

@@ -43,7 +43,7 @@ enum fc_err fc_manual_deletions_find(const struct fc_manual_deletion_search *sea
 {
     const char *name = search->source->name;
     const bool may_infer = !search->restores_deleted && feed_has_continued(search);
-    struct fc_manual_deletions found = {0};
+    struct fc_manual_deletions found = {};
     enum fc_err err = load(search->home, name, FC_SOURCE_UNPUBLISHED_KEYS, &out->unpublished);
     if (err == FC_OK && !search->restores_deleted)
         err = load(search->home, name, FC_SOURCE_DELETED_KEYS, &out->deleted);
@@ -91,7 +91,7 @@ static enum fc_err add_restricted(void *keys, const struct fc_own_offer *offer)
 
 static enum fc_err subtract_feed(const struct fc_publisher *publisher, struct fc_harvest_keys *keys)
 {
-    struct fc_harvest_keys feed = {0};
+    struct fc_harvest_keys feed = {};
     enum fc_err err =
         fc_client_entries(publisher->client, &publisher->participant, add_public, &feed);
     if (err == FC_OK)
@@ -107,7 +107,7 @@ static enum fc_err subtract_feed(const struct fc_publisher *publisher, struct fc
 enum fc_err fc_manual_deletions_end(const struct fc_publisher *publisher, struct fc_source *source,
                                     const struct fc_harvest_keys *moved)
 {
-    struct fc_harvest_keys unpublished = {0};
+    struct fc_harvest_keys unpublished = {};
     struct fc_message_participant participant;
     enum fc_err err = load(publisher->home, source->name, FC_SOURCE_UNPUBLISHED_KEYS, &unpublished);
     if (err == FC_OK)
@@ -129,5 +129,5 @@ void fc_manual_deletions_finish(struct fc_manual_deletions *deletions)
 {
     free(deletions->deleted.list);
     free(deletions->unpublished.list);
-    *deletions = (struct fc_manual_deletions){0};
+    *deletions = (struct fc_manual_deletions){};
 }

@@ -35,7 +35,7 @@ static void tally_entry(struct tally *tally, uint64_t hash)
     if (fresh)
         tally->fresh++;
     if (fresh && tally->err == FC_OK)
-        tally->err = fc_hash_map_add(tally->seen, key, NULL, 0);
+        tally->err = fc_hash_map_add(tally->seen, key, nullptr, 0);
 }
 
 static bool is_one_of(const struct fc_rdf *rdf, fc_rdf_id id, const char *const *iris)
@@ -49,7 +49,7 @@ static uint64_t hash_of_unnamed(const struct fc_rdf *rdf)
 {
     static const char *const naming[] = {FC_DCT "identifier",   FC_DCT "title",
                                          FC_DCAT "landingPage", FC_DCAT "accessURL",
-                                         FC_DCAT "downloadURL", NULL};
+                                         FC_DCAT "downloadURL", nullptr};
     size_t count;
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     uint64_t sum = 0;
@@ -65,9 +65,9 @@ static uint64_t hash_of_unnamed(const struct fc_rdf *rdf)
 static void tally_graph_entries(struct tally *tally, const struct fc_rdf *rdf)
 {
     static const char *const classes[] = {FC_DCAT "Dataset", FC_DCAT "DataService",
-                                          FC_DCAT "DatasetSeries", FC_DCAT "Resource", NULL};
+                                          FC_DCAT "DatasetSeries", FC_DCAT "Resource", nullptr};
     static const char *const listing[] = {FC_DCAT "dataset", FC_DCAT "service", FC_DCAT "resource",
-                                          FC_DCAT "catalog", FC_TREE "member",  NULL};
+                                          FC_DCAT "catalog", FC_TREE "member",  nullptr};
     size_t count;
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     fc_rdf_id type = fc_rdf_find_iri(rdf, FC_RDF_TYPE);

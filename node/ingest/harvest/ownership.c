@@ -75,7 +75,7 @@ void fc_ownership_finish(struct fc_ownership *ownership)
     fc_harvest_names_finish(&ownership->by_hand_private);
     fc_harvest_names_finish(&ownership->disclosed);
     fc_harvest_names_finish(&ownership->regrouped);
-    *ownership = (struct fc_ownership){0};
+    *ownership = (struct fc_ownership){};
 }
 
 /* -- what the source lists --------------------------------------------------------------------- */
@@ -255,7 +255,7 @@ static enum fc_err classify_public(void *ctx, const struct fc_message_entry *ent
 {
     if (fc_entry_is_register_row(entry))
         return classify_register_row(ctx, &entry->entry.key_hash);
-    return classify_entry(ctx, &entry->entry, fc_span(NULL, 0));
+    return classify_entry(ctx, &entry->entry, fc_span(nullptr, 0));
 }
 
 static enum fc_err classify_restricted(void *ctx, const struct fc_own_offer *offer)
@@ -299,7 +299,7 @@ static const struct fc_rdf *records_of(const struct decision *decision,
         return decision->request->public_records;
     if (fc_harvest_keys_have(&decision->published, &candidate->key_hash))
         return decision->request->group_records;
-    return NULL;
+    return nullptr;
 }
 
 /* Sets `*resembles` if the stored document and the source's record seem to describe the same thing.
@@ -357,7 +357,7 @@ static struct fc_span version_key(const struct candidate *candidate)
 static bool is_in_matched_version(const struct decision *decision,
                                   const struct candidate *candidate)
 {
-    return fc_hash_map_get(&decision->matched_versions, version_key(candidate)) != NULL;
+    return fc_hash_map_get(&decision->matched_versions, version_key(candidate)) != nullptr;
 }
 
 /* Decides for a source that has had no complete harvest yet, and so may adopt entries of its own
@@ -381,7 +381,7 @@ static enum fc_err decide_on_first_harvest(struct decision *decision, struct can
     if (!adopts && document.len > 0) {
         err = resembles_record(decision, candidate, document, &adopts);
         if (err == FC_OK && adopts)
-            err = fc_hash_map_add(&decision->matched_versions, version_key(candidate), NULL, 0);
+            err = fc_hash_map_add(&decision->matched_versions, version_key(candidate), nullptr, 0);
     }
     candidate->verdict = adopts ? ADOPTED : ADOPTED_IF_VERSION_MATCHES;
     return err;
@@ -443,7 +443,7 @@ static enum fc_err decide_on_document(struct decision *decision, struct candidat
 
 static enum fc_err decide_on_candidates(struct decision *decision)
 {
-    struct fc_buf document = {0};
+    struct fc_buf document = {};
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < decision->candidate_count && err == FC_OK; i++) {
         struct candidate *candidate = &decision->candidates[i];

@@ -88,7 +88,7 @@ enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool an
 {
     char folder[PATH_MAX];
     struct comparison comparison = {.out = out};
-    struct fc_folder_guard guard = {0};
+    struct fc_folder_guard guard = {};
     struct fc_download *authenticated = &crawl->download;
     *authenticated =
         (struct fc_download){.harvester = anonymous->harvester,
@@ -131,7 +131,7 @@ enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool an
     fc_folder_guard_finish(&guard);
     /* The download outlives this function, so clear its pointers to the local `folder`. */
     authenticated->folder = authenticated->crawl.folder = authenticated->fetched_contexts.folder =
-        NULL;
+        nullptr;
     out->public_keys = comparison.keys;
     free(comparison.content_hashes.list);
     return err;
@@ -142,16 +142,16 @@ static enum fc_err list_public(const struct fc_download *download, struct compar
 {
     char url[FC_SOURCE_URL_BYTES_MAX + 1], given_url[FC_SOURCE_URL_BYTES_MAX + 1];
     struct fc_download anonymous = *download;
-    struct fc_private_crawl crawl = {0};
-    struct fc_private_entries seen = {0};
-    struct fc_error error = {0};
+    struct fc_private_crawl crawl = {};
+    struct fc_private_entries seen = {};
+    struct fc_error error = {};
     /* The oldest sources still have their password in their URLs. */
     anonymous.url = fc_source_display_url(download->url, url);
     anonymous.given_url =
-        download->given_url ? fc_source_display_url(download->given_url, given_url) : NULL;
+        download->given_url ? fc_source_display_url(download->given_url, given_url) : nullptr;
 
     enum fc_err err = FC_OK;
-    if (fc_private_entries_find(&anonymous, false, NULL, &crawl, &seen, &error) == FC_OK &&
+    if (fc_private_entries_find(&anonymous, false, nullptr, &crawl, &seen, &error) == FC_OK &&
         !crawl.download.crawl.unchanged)
         err = each_entry(&crawl.download, comparison, add_public);
     fc_harvest_keys_sort(&comparison->content_hashes);
@@ -214,7 +214,7 @@ void fc_private_entries_finish(struct fc_private_entries *entries)
 enum fc_err fc_private_entries_set_cache_mode(const char *folder, bool anonymous)
 {
     const struct fc_crawl cache = {.folder = folder};
-    char *marker = NULL;
+    char *marker = nullptr;
     if (asprintf(&marker, "%s/anonymous", folder) < 0)
         return FC_E_NOMEM;
     /* The marker file exists while the cached pages are from anonymous crawls. */

@@ -90,7 +90,7 @@ static struct group *find_group(struct fc_probes *probes, const char *address)
             (stem_length(other) == len && memcmp(other, address, len) == 0))
             return &probes->groups[i];
     }
-    return NULL;
+    return nullptr;
 }
 
 void fc_probes_add(struct fc_probes *probes, const char *key, struct fc_absence *absence)
@@ -118,7 +118,7 @@ bool fc_probes_want_control(const struct fc_probes *probes)
 void fc_probes_offer_control(struct fc_probes *probes, const char *key)
 {
     char address[FC_FETCH_URL_BYTES];
-    struct group *group = address_of(probes, key, address) ? find_group(probes, address) : NULL;
+    struct group *group = address_of(probes, key, address) ? find_group(probes, address) : nullptr;
     if (group && group->control_count < CONTROLS)
         memcpy(group->controls[group->control_count++], address, strlen(address) + 1);
 }
@@ -141,7 +141,7 @@ static unsigned request_status(struct fc_probes *probes, const char *address)
 {
     const struct fc_fetch_request request = {.url = address};
     struct fc_fetch_head head = {.final = false};
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     unsigned status = 0;
     probes->live = false;
     if (probes->busy)
@@ -150,7 +150,7 @@ static unsigned request_status(struct fc_probes *probes, const char *address)
     /* To spare the server, sleep as long as the last request took, up to a limit. */
     fc_answer_rest(probes->took_ms < PAUSE_MS_MAX ? probes->took_ms : PAUSE_MS_MAX);
     uint64_t before_us = fc_clock_mono_us();
-    enum fc_err err = fc_fetch_ask(probes->fetch, &request, &body, &head, &status, NULL);
+    enum fc_err err = fc_fetch_ask(probes->fetch, &request, &body, &head, &status, nullptr);
     probes->took_ms = (fc_clock_mono_us() - before_us) / 1000;
     probes->busy = err == FC_E_IO || (err == FC_OK && fc_fetch_status_is_temporary(status));
 

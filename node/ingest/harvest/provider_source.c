@@ -19,7 +19,7 @@ void fc_provider_harvest_begin(struct fc_provider_harvest *harvest, const struct
                         .duration_ms = FC_PROVIDER_HARVEST_MS_MAX}};
     if (!source->provider_added)
         return;
-    if (fc_config_load(home, &harvest->config, NULL) == FC_OK) {
+    if (fc_config_load(home, &harvest->config, nullptr) == FC_OK) {
         harvest->confinement.networks = harvest->config->http.sign_in.source_networks;
         harvest->confinement.network_count = harvest->config->http.sign_in.source_networks_count;
     }
@@ -28,7 +28,7 @@ void fc_provider_harvest_begin(struct fc_provider_harvest *harvest, const struct
 
 void fc_provider_harvest_end(struct fc_provider_harvest *harvest)
 {
-    fc_confinement_set(NULL);
+    fc_confinement_set(nullptr);
     fc_config_free(harvest->config);
 }
 

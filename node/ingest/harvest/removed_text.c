@@ -21,7 +21,7 @@ struct item {
     uint8_t taken_down; /* some version was taken down, and the source's history may keep it */
 };
 
-_Static_assert(sizeof(struct item) == 2 * sizeof(struct fc_hash) + 1, "stored without padding");
+static_assert(sizeof(struct item) == 2 * sizeof(struct fc_hash) + 1, "stored without padding");
 
 /* The state of one comparison of the list file with the feed. */
 struct review {
@@ -104,7 +104,7 @@ static enum fc_err read_list(struct review *review)
 static enum fc_err add_keys(struct review *review, const struct fc_harvest_keys *keys,
                             bool just_published)
 {
-    struct fc_buf added = {0};
+    struct fc_buf added = {};
     locate_items(review);
     for (size_t i = 0; i < keys->count; i++) {
         const struct item item = {.key_hash = keys->list[i]};
@@ -230,7 +230,7 @@ bool fc_removed_text_in_pages(const struct fc_home *home, struct fc_client *clie
                               const char *name)
 {
     struct review review = {.home = home, .client = client, .name = name};
-    struct fc_harvest_keys keys = {0};
+    struct fc_harvest_keys keys = {};
     struct fc_source source;
     enum fc_err err = fc_source_find(home, name, &source);
     if (err == FC_OK)

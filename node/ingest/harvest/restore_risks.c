@@ -65,8 +65,8 @@ static enum fc_err find_deleted(const struct fc_ownership_request *request,
 {
     const struct fc_publisher *publisher = request->publisher;
     const struct fc_source *source = request->source;
-    struct fc_harvest_keys former_keys = {0};
-    struct fc_buf encrypted = {0};
+    struct fc_harvest_keys former_keys = {};
+    struct fc_buf encrypted = {};
     enum fc_err err = fc_client_encrypted_keys(publisher->client, &publisher->participant,
                                                absent->list, absent->count, &encrypted);
     *is_certain = err == FC_OK;
@@ -97,7 +97,7 @@ enum fc_err fc_restore_risks_find(const struct fc_ownership_request *request,
                                   const struct fc_ownership *ownership,
                                   struct fc_restore_risks *risks)
 {
-    struct fc_harvest_keys deleted = {0};
+    struct fc_harvest_keys deleted = {};
     enum fc_err err = find_deleted(request, &ownership->absent, &deleted, &risks->is_certain);
     if (err == FC_OK && deleted.count > 0)
         err = fc_ownership_name_records(request, &deleted, &risks->deleted);
@@ -108,7 +108,7 @@ enum fc_err fc_restore_risks_find(const struct fc_ownership_request *request,
 void fc_restore_risks_finish(struct fc_restore_risks *risks)
 {
     fc_harvest_names_finish(&risks->deleted);
-    *risks = (struct fc_restore_risks){0};
+    *risks = (struct fc_restore_risks){};
 }
 
 unsigned fc_restore_risks_describe(const struct fc_restore_risks *risks,

@@ -140,7 +140,7 @@ enum fc_err fc_restored_source_pause_or_resume(const struct fc_home *home, struc
 
 enum fc_err fc_restored_source_end_checks(const struct fc_home *home, struct fc_source *source)
 {
-    source->restored = (struct fc_source_restored){0};
+    source->restored = (struct fc_source_restored){};
     enum fc_err err = save_restored_state(home, source);
     if (err != FC_OK)
         return err;

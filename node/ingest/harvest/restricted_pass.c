@@ -133,7 +133,7 @@ static enum fc_err publish_to_group(struct fc_restricted_pass *pass, const struc
     struct fc_private_crawl *crawl = &pass->crawl;
     struct fc_catalogue *catalogue = &crawl->download.catalogue;
     struct errors errors = {.reporter = &plan->publisher->reporter};
-    struct fc_harvest_keys absent = {0};
+    struct fc_harvest_keys absent = {};
     /* Set up an import like that of the public pass. `mine` holds the source's restricted keys
      * before it, and `now` receives those after it. `absent` receives the keys that were not
      * delivered. `part` means that pages are missing. */
@@ -207,7 +207,7 @@ static enum fc_err delete_remaining(
 enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass, const struct fc_harvest *plan)
 {
     struct fc_publisher *publisher = plan->publisher;
-    struct fc_harvest_keys new_keys = {0};
+    struct fc_harvest_keys new_keys = {};
     const char *group = fc_source_group(pass->source);
     enum fc_err err = FC_OK;
     publisher->audience = (struct fc_audience){.group = group};
@@ -237,7 +237,7 @@ enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass, const struct
     pass->own_keys = new_keys;
 
     /* Delete the public entries that the source has made private, even after an error. */
-    publisher->audience = (struct fc_audience){.group = NULL};
+    publisher->audience = (struct fc_audience){.group = nullptr};
     fc_harvest_keys_sort(&pass->no_longer_public);
     const enum fc_err delete_err =
         delete_remaining(pass, plan, &pass->no_longer_public, fc_held_entries);

@@ -16,9 +16,10 @@ enum { TIMEOUT_MS = 30 * 1000, FRESH_S = 24 * 60 * 60, NAME_BYTES = 16 };
 /* Appends a document with only the "@context" of a response. Returns FC_E_FORMAT if it has none. */
 static enum fc_err extract_context(struct fc_span body, struct fc_buf *out)
 {
-    struct fc_json_value *document = NULL;
-    enum fc_err err = fc_json_parse(body, &document, NULL);
-    const struct fc_json_value *context = err == FC_OK ? fc_json_get(document, "@context") : NULL;
+    struct fc_json_value *document = nullptr;
+    enum fc_err err = fc_json_parse(body, &document, nullptr);
+    const struct fc_json_value *context =
+        err == FC_OK ? fc_json_get(document, "@context") : nullptr;
     if (context) {
         fc_buf_text(out, "{\"@context\":");
         err = fc_json_dump(context, out);
@@ -40,10 +41,10 @@ static void download_context(const struct fc_source_contexts *contexts, const ch
                                          .bytes_max = FC_CONTEXT_BYTES_MAX,
                                          .accept = "application/ld+json, application/json;q=0.9",
                                          .public_only = !contexts->any_address};
-    struct fc_fetch *fetch = NULL;
-    struct fc_buf body = {0}, context = {0};
+    struct fc_fetch *fetch = nullptr;
+    struct fc_buf body = {}, context = {};
     char encoded[FC_FETCH_URL_BYTES];
-    struct fc_error error = {0};
+    struct fc_error error = {};
     unsigned status = 0;
 
     /* Resolving against a dummy base percent-encodes the absolute URL. */
@@ -79,7 +80,7 @@ static enum fc_err refresh_copy(struct fc_source_contexts *contexts, struct fc_s
     size_t i = 0;
     while (i < contexts->count && !fc_span_eq(fc_span_str(contexts->tried[i].url), url))
         i++;
-    bool is_fresh = has_copy && time(NULL) - status.st_mtime < FRESH_S;
+    bool is_fresh = has_copy && time(nullptr) - status.st_mtime < FRESH_S;
     bool was_tried = i < contexts->count;
     if (is_fresh || was_tried || i == FC_SOURCE_CONTEXTS_MAX)
         return FC_OK;
@@ -127,7 +128,7 @@ bool fc_source_contexts_failed(const struct fc_source_contexts *contexts)
 void fc_source_contexts_report(const struct fc_source_contexts *contexts,
                                struct fc_rdf_diagnostics *diagnostics)
 {
-    diagnostics->file = NULL;
+    diagnostics->file = nullptr;
     for (size_t i = 0; i < contexts->count; i++) {
         if (contexts->tried[i].problem[0]) {
             (void)fc_rdf_diagnostics_add(diagnostics, FC_RDF_DIAGNOSTIC_PLACE,

@@ -10,7 +10,7 @@
 enum fc_err fc_source_keys_load_file(const struct fc_home *home, const char *name, const char *file,
                                      struct fc_harvest_keys *keys)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     enum fc_err err = fc_source_keys_read(home, name, file, &bytes);
     size_t more = bytes.len / sizeof *keys->list;
     if (err == FC_OK && more > 0) {

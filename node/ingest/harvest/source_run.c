@@ -88,7 +88,7 @@ static void record_digests(struct fc_harvest_work *work)
                                counts->failed + counts->elsewhere + work->from_federation == 0 &&
                                work->state.entries == work->new_keys.count;
     work->state.feed_digest =
-        is_repeatable ? fc_harvest_memory_digest(&work->publisher, &work->new_keys, NULL) : 0;
+        is_repeatable ? fc_harvest_memory_digest(&work->publisher, &work->new_keys, nullptr) : 0;
     work->state.pages_digest = download->digest;
     /* Note whether the conversion gave any warnings. */
     work->state.had_warnings = fc_rdf_diagnostics_any(&download->catalogue.odds);
@@ -303,7 +303,7 @@ static enum fc_err record_start(const struct fc_home *home, const struct fc_sour
 enum fc_err fc_source_run_open(const struct fc_home *home, struct fc_source *source,
                                const struct fc_harvest_options *options, struct fc_source_run **out)
 {
-    *out = NULL;
+    *out = nullptr;
     if (!options->dry_run && fc_restored_pending(home))
         return FC_E_DENIED;
     char *folder = fc_source_path(home, source->name, "");

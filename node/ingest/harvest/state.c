@@ -30,12 +30,12 @@ enum field {
 };
 
 enum { THIS_FORMAT = 4, FIELD_BYTES = 8, HEADER_BYTES = FIELDS * FIELD_BYTES };
-_Static_assert(sizeof(struct fc_absence) == sizeof(struct fc_hash) + 3, "stored without padding");
+static_assert(sizeof(struct fc_absence) == sizeof(struct fc_hash) + 3, "stored without padding");
 
 /* Leaves `state` empty if the file is damaged or has an unknown format. */
 static enum fc_err decode_state(struct fc_span file, struct fc_harvest_state *state)
 {
-    uint64_t fields[FIELDS] = {0};
+    uint64_t fields[FIELDS] = {};
     const uint64_t format = file.len >= FIELD_BYTES ? fc_get_be64(file.data) : 0;
     /* A format's number of fields is the index of the first field that it lacks. */
     static const size_t field_counts[THIS_FORMAT + 1] = {0, MAPPING, PAGES_DIGEST, OWNERSHIP_DIGEST,
@@ -84,7 +84,7 @@ static enum fc_err decode_state(struct fc_span file, struct fc_harvest_state *st
 enum fc_err fc_harvest_state_read(const char *folder, const char *name,
                                   struct fc_harvest_state *state)
 {
-    struct fc_buf file = {0};
+    struct fc_buf file = {};
     char *path = fc_path_join(folder, name);
     *state = (struct fc_harvest_state){.entries = 0};
     enum fc_err err = path ? fc_file_read(path, INT32_MAX, &file) : FC_E_NOMEM;
@@ -117,7 +117,7 @@ enum fc_err fc_harvest_state_write(const char *folder, const char *name,
                                      [REFUSED] = state->anonymous_refused,
                                      [PUBLISHED_ALL] = state->published_all};
     uint8_t header[HEADER_BYTES];
-    struct fc_buf file = {0};
+    struct fc_buf file = {};
     for (size_t i = 0; i < FIELDS; i++)
         fc_put_be64(header + (i * FIELD_BYTES), fields[i]);
     fc_buf_append(&file, header, sizeof header);
@@ -148,7 +148,7 @@ const struct fc_absence *fc_harvest_state_find_absence(const struct fc_harvest_s
     if (absences->count > 0)
         return bsearch(key, absences->list, absences->count, sizeof *absences->list,
                        fc_compare_hashes);
-    return NULL;
+    return nullptr;
 }
 
 /* -- records ----------------------------------------------------------------------------------- */
@@ -178,7 +178,8 @@ static const struct fc_inventory_record *find_record(const struct fc_inventory_r
 {
     /* Binary search for the first index `i` at which the condition is false. */
     size_t end = fc_lower_bound(i, records->count, fc_hash_cmp(&records->list[i].id, id) <= 0);
-    return end > 0 && fc_hash_eq(&records->list[end - 1].id, id) ? &records->list[end - 1] : NULL;
+    return end > 0 && fc_hash_eq(&records->list[end - 1].id, id) ? &records->list[end - 1]
+                                                                 : nullptr;
 }
 
 /* Counts the distinct ids that are in neither of the other lists. */
@@ -200,14 +201,14 @@ static uint64_t count_ids(const struct fc_inventory_records *records,
 
 uint64_t fc_harvest_state_count_listed(const struct fc_inventory *inventory)
 {
-    return count_ids(&inventory->records, &inventory->deleted, NULL) + inventory->deleted.count;
+    return count_ids(&inventory->records, &inventory->deleted, nullptr) + inventory->deleted.count;
 }
 
 uint64_t fc_harvest_state_count_known(const struct fc_harvest_state *state,
                                       const struct fc_inventory *changes)
 {
     return count_ids(&state->records, &changes->deleted, &changes->records) +
-           count_ids(&changes->records, &changes->deleted, NULL);
+           count_ids(&changes->records, &changes->deleted, nullptr);
 }
 
 static enum fc_err add_live_record(struct fc_inventory_records *records,
@@ -224,7 +225,7 @@ enum fc_err fc_harvest_state_update(struct fc_harvest_state *state,
                                     const struct fc_inventory *inventory, bool is_complete,
                                     struct fc_harvest_state_keys *keys)
 {
-    struct fc_inventory_records next = {0};
+    struct fc_inventory_records next = {};
     enum fc_err err = FC_OK;
     /* A known record is now deleted, delivered again (and added by the next loop), or carried
      * over. */

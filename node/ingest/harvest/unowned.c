@@ -81,7 +81,7 @@ static enum fc_err collect_unowned(void *ctx, const struct fc_message_entry *ent
     struct scan *scan = ctx;
     const struct fc_unowned *search = scan->search;
     const struct fc_hash *key_hash = &entry->entry.key_hash;
-    struct fc_buf content = {0}, key = {0};
+    struct fc_buf content = {}, key = {};
     struct fc_hash host;
     if (fc_harvest_keys_have(search->own, key_hash) ||
         fc_harvest_keys_have(search->others, key_hash) || fc_part_is(entry->entry.key) ||
@@ -129,7 +129,7 @@ static enum fc_err read_undecided(struct scan *scan)
 {
     const struct fc_home *home = scan->search->publisher->home;
     const struct fc_source *source = scan->search->source;
-    struct fc_source *sources = NULL;
+    struct fc_source *sources = nullptr;
     size_t count = 0;
     enum fc_err err = fc_source_list(home, &sources, &count);
     for (size_t i = 0; i < count && err == FC_OK; i++) {

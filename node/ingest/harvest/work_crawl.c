@@ -72,7 +72,7 @@ static enum fc_err find_private_entries(struct fc_harvest_work *work, enum fc_er
     if (!refused && (crawl_err != FC_OK || download->crawl.unchanged))
         return crawl_err;
 
-    struct fc_error error = {0};
+    struct fc_error error = {};
     err = fc_private_entries_find(download, !refused, work->credential, &work->restricted.crawl,
                                   &work->held_back, &error);
     if (work->restricted.crawl.download.crawl.retry_ms > work->retry_ms)
@@ -84,7 +84,7 @@ static enum fc_err find_private_entries(struct fc_harvest_work *work, enum fc_er
     else if (err != FC_OK)
         fc_restricted_pass_redact_error(&work->restricted, &work->options->reporter, err, &error);
     else
-        work->restricted.crawled = work->restricted.crawl.download.catalogue.rdf != NULL;
+        work->restricted.crawled = work->restricted.crawl.download.catalogue.rdf != nullptr;
 
     if (err != FC_OK) {
         /* If the anonymous crawl succeeded, the harvest goes on with the public records. */
@@ -211,7 +211,7 @@ enum fc_err fc_work_crawl(struct fc_harvest_work *work)
         return err;
 
     work->download.digest_seed = digest_seed_of(work);
-    work->download.credential = filtered ? NULL : work->credential;
+    work->download.credential = filtered ? nullptr : work->credential;
     /* A spreadsheet can mark rows as restricted. Tell its converter whether the operator has
      * explicitly asked to publish everything. */
     work->download.catalogue.audience_stated =

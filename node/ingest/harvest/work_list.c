@@ -25,7 +25,7 @@ enum fc_err fc_work_load_list(struct fc_harvest_work *work)
         return FC_OK;
     const bool needs_mapping = strcmp(source->kind, FC_SOURCE_KIND_MAPPED) == 0;
     enum fc_err err = fc_list_settings_read(work->home, source->name, &work->list_settings);
-    if (err == FC_OK && needs_mapping != (work->list_settings.settings.mapping != NULL))
+    if (err == FC_OK && needs_mapping != (work->list_settings.settings.mapping != nullptr))
         err = FC_E_FORMAT;
     if (err == FC_E_MISSING || err == FC_E_FORMAT)
         return fc_error_set(
@@ -48,7 +48,7 @@ static struct fc_price_list *fullest_list(struct fc_harvest_work *work)
 {
     if (work->restricted.crawled)
         return &work->restricted.crawl.download.list;
-    return work->nothing_public ? NULL : &work->download.list;
+    return work->nothing_public ? nullptr : &work->download.list;
 }
 
 static bool has_line(struct fc_span lines, struct fc_span wanted)
@@ -86,14 +86,14 @@ static enum fc_err refuse_empty_column(struct fc_harvest_work *work,
 /* Few rows have these, so it is no sign of a changed API if none has. */
 static bool may_become_empty(struct fc_span heading)
 {
-    static const char *const headings[] = {"Valid until", "Set-up fee", "Data transfers", NULL};
+    static const char *const headings[] = {"Valid until", "Set-up fee", "Data transfers", nullptr};
     return fc_span_is_one_of(heading, headings);
 }
 
 static enum fc_err check_columns(struct fc_harvest_work *work, const struct fc_price_list *list)
 {
     char *path = fc_source_path(work->home, work->source->name, columns_file);
-    struct fc_buf before = {0};
+    struct fc_buf before = {};
     enum fc_err err = path ? fc_file_read(path, COLUMNS_BYTES_MAX, &before) : FC_E_NOMEM;
     err = err == FC_E_MISSING ? FC_OK : err;
     for (struct fc_span rest = fc_buf_span(&before); err == FC_OK && rest.len > 0;) {
@@ -113,13 +113,13 @@ static enum fc_err check_skipped(struct fc_harvest_work *work, struct fc_price_l
 {
     char *path = fc_source_path(work->home, work->source->name, skipped_file);
     char count[24];
-    struct fc_buf before = {0};
+    struct fc_buf before = {};
     if (!path)
         return FC_E_NOMEM;
     /* A missing or damaged file only costs one comparison. */
     if (fc_file_read(path, sizeof count - 1, &before) == FC_OK && before.len > 0) {
         (void)snprintf(count, sizeof count, "%.*s", (int)before.len, (const char *)before.data);
-        fc_list_drift_check_skipped(list, strtoull(count, NULL, 10));
+        fc_list_drift_check_skipped(list, strtoull(count, nullptr, 10));
     }
     (void)snprintf(count, sizeof count, "%" PRIu64 "\n", list->skipped);
     enum fc_err err = FC_OK;
@@ -195,12 +195,12 @@ enum fc_err fc_work_end_list(struct fc_harvest_work *work)
     if (work->options->dry_run || (!is_public && !(pass->crawled && pass->own_keys.count > 0)))
         return FC_OK;
     work->publisher.audience = (struct fc_audience){
-        .group = is_public ? NULL : fc_source_group(work->source), .is_public = is_public};
+        .group = is_public ? nullptr : fc_source_group(work->source), .is_public = is_public};
     const uint64_t checked_ms =
         fc_price_list_checked_ms(fullest_list(work), work->source->started_ms);
     const struct fc_list_check check = {is_confirmed ? checked_ms : 0,
                                         work->list_settings.settings.max_age_days, false};
     const enum fc_err err = fc_list_entry_publish(&work->publisher, work->source->catalogue, check);
-    work->publisher.audience = (struct fc_audience){0};
+    work->publisher.audience = (struct fc_audience){};
     return err;
 }

@@ -141,7 +141,7 @@ static enum fc_err mirror_rates(struct fc_harvest_work *work)
 enum fc_err fc_work_mirror(struct fc_harvest_work *work)
 {
     struct fc_price_list *list = &work->download.list;
-    struct fc_register_result result = {0};
+    struct fc_register_result result = {};
     enum fc_err err = FC_OK;
     if (work->nothing_public || work->source->access == FC_SOURCE_FILTERED ||
         fc_source_group(work->source))

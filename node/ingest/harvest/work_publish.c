@@ -50,7 +50,7 @@ static enum fc_err delete_gone(struct fc_harvest_work *work, const struct fc_har
 static enum fc_err hold_back_new(struct fc_harvest_work *work)
 {
     const struct fc_harvest_names *hidden = &work->held_back.hidden;
-    struct fc_harvest_keys known = {0};
+    struct fc_harvest_keys known = {};
     enum fc_err err = fc_harvest_keys_merge(&known, &work->old_keys);
     if (err == FC_OK)
         err = fc_harvest_keys_merge(&known, &work->public_pass_skips);
@@ -114,11 +114,11 @@ static enum fc_err list_unowned(struct fc_harvest_work *work)
 {
     if (work->options->dry_run || work->coverage.changes_only || work->download.repeated)
         return FC_OK;
-    struct fc_harvest_keys own = {0};
+    struct fc_harvest_keys own = {};
     char list_key[FC_LIST_KEY_BYTES];
     const struct fc_unowned search = {
         .publisher = &work->publisher,
-        .list_key = work->report.list ? fc_list_key(work->source->catalogue, list_key) : NULL,
+        .list_key = work->report.list ? fc_list_key(work->source->catalogue, list_key) : nullptr,
         .source = work->source,
         .own = &own,
         .others = &work->other_sources,
@@ -169,8 +169,8 @@ static enum fc_err withdraw_private(struct fc_harvest_work *work)
      * private. It is then withdrawn only if an earlier harvest missed it too, or if this is the
      * first harvest that separates public from private records. */
     bool certain = !work->coverage.doubt[0] || !work->state.was_filtered;
-    struct fc_harvest_names names = {0};
-    struct fc_harvest_keys keys = {0};
+    struct fc_harvest_names names = {};
+    struct fc_harvest_keys keys = {};
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < hidden->count && err == FC_OK; i++) {
         struct fc_span key = fc_span_str(hidden->list[i]);
@@ -208,7 +208,7 @@ static enum fc_err withdraw_private(struct fc_harvest_work *work)
 
 enum fc_err fc_work_connect(const struct fc_harvest_work *work, struct fc_publisher *publisher)
 {
-    const char *as = work->source->as[0] ? work->source->as : NULL;
+    const char *as = work->source->as[0] ? work->source->as : nullptr;
     const enum fc_err err = work->options->connect(work->options->ctx, as, publisher);
     publisher->is_unattended = work->options->is_unattended;
     publisher->review =
@@ -251,8 +251,8 @@ static enum fc_err decide_ownership(struct fc_harvest_work *work, bool may_repla
     const struct fc_ownership_request request = {
         .publisher = &work->publisher,
         .source = work->source,
-        .public_records = work->nothing_public ? NULL : work->download.catalogue.rdf,
-        .group_records = pass->crawled ? pass->crawl.download.catalogue.rdf : NULL,
+        .public_records = work->nothing_public ? nullptr : work->download.catalogue.rdf,
+        .group_records = pass->crawled ? pass->crawl.download.catalogue.rdf : nullptr,
         .hidden = &work->held_back.hidden,
         .other_sources = &work->other_sources,
         .has_signed_documents = work->download.harvester->publishes_documents,

@@ -210,25 +210,25 @@ static void put_addresses(struct fc_json *json, const struct fc_harvest_work *wo
     const struct fc_crawl *crawl = &work->download.crawl;
     fc_json_text(json, "catalogue", fc_source_display_url(work->source->catalogue, url));
 
-    const char *target = crawl->count > 0 ? crawl->pages[0].redirected_url : NULL;
+    const char *target = crawl->count > 0 ? crawl->pages[0].redirected_url : nullptr;
     char reached[FC_SOURCE_URL_BYTES_MAX + 1];
     (void)fc_source_display_url(target ? target : "", reached);
     reached[strcspn(reached, "?#")] = 0;
     url[strcspn(url, "?#")] = 0;
-    fc_json_text(json, "redirected_to", target && strcmp(url, reached) != 0 ? reached : NULL);
+    fc_json_text(json, "redirected_to", target && strcmp(url, reached) != 0 ? reached : nullptr);
 }
 
 static enum fc_err write_report(struct fc_harvest_work *work)
 {
     const struct fc_source *source = work->source;
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_time(json, "started", source->started_ms);
     put_addresses(json, work);
     fc_json_time(json, "ended", source->ended_ms);
     fc_json_text(json, "result", fc_source_outcome_name(source->outcome));
-    fc_json_text(json, "problem", source->text[0] ? source->text : NULL);
+    fc_json_text(json, "problem", source->text[0] ? source->text : nullptr);
     fc_json_uint(json, "bytes", work->download.crawl.bytes);
     fc_json_uint(json, "pages_read", work->download.crawl.count);
     fc_json_uint(json, "entries", source->counts.entries);
@@ -242,7 +242,7 @@ static enum fc_err write_report(struct fc_harvest_work *work)
                            work->deletion.reason);
     fc_json_array(json, "published_by_hand");
     for (size_t i = 0; i < work->ownership.by_hand_public.count && i < FC_WORK_ERRORS_REPORTED; i++)
-        fc_json_text(json, NULL, work->ownership.by_hand_public.list[i]);
+        fc_json_text(json, nullptr, work->ownership.by_hand_public.list[i]);
     fc_json_end(json);
     fc_import_report_json(json, &work->report);
     fc_json_end(json);

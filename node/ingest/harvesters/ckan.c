@@ -72,7 +72,7 @@ static void parse_request_url(const char *url, struct request *request)
 
     request->role = fc_url_query_get(url, "rows", value) && strcmp(value, "0") == 0 ? SIZE : LIST;
     request->by_offset = fc_url_query_get(url, "start", value);
-    request->offset = strtoull(value, NULL, 10);
+    request->offset = strtoull(value, nullptr, 10);
 }
 
 /* Builds the URL for `request` on the portal of `url`. The operator's parameters that select
@@ -84,7 +84,7 @@ static bool build_request_url(const char *url, const struct request *request,
     static const char *const replaced[] = {
         "fq",    "sort",   "rows", "start",           "fl",
         "limit", "offset", "page", "include_private", "include_drafts",
-        NULL};
+        nullptr};
     char kept[FC_FETCH_URL_BYTES], filter[2 * FC_FETCH_URL_BYTES], offset[24];
     const struct fc_span site = fc_ckan_site(url);
     fc_url_query_without(url, replaced, kept);
@@ -128,7 +128,7 @@ static bool parse_listing(struct fc_span body, const struct request *request,
         !fc_json_skim_open(&skim, listing->packages) || skim.is_object) {
         return false;
     }
-    for (; fc_json_skim_next(&skim, NULL, &package); listing->count++) {
+    for (; fc_json_skim_next(&skim, nullptr, &package); listing->count++) {
         char id[ID_BYTES];
         fc_json_skim_text(fc_json_skim_member(package, "id"), id, sizeof id);
         if (id[0]) {
@@ -175,7 +175,7 @@ static enum fc_err add_packages(struct fc_catalogue *catalogue, const struct fc_
     struct fc_span text;
     catalogue->odds.file = "package"; /* the name in diagnostics; a page's URL would not help */
     (void)fc_json_skim_open(&skim, packages);
-    while (map.err == FC_OK && fc_json_skim_next(&skim, NULL, &text)) {
+    while (map.err == FC_OK && fc_json_skim_next(&skim, nullptr, &text)) {
         const struct fc_json_view *package = fc_json_sequence_load(&sequence, &map, text);
         const char *modified = fc_json_map_text(&map, package, "metadata_modified");
         uint64_t modified_ms;
@@ -190,7 +190,7 @@ static enum fc_err add_packages(struct fc_catalogue *catalogue, const struct fc_
              * later. */
             const char *id = fc_json_map_text(&map, package, "id|name");
             if (id)
-                fc_inventory_record(&catalogue->inventory, id, NULL);
+                fc_inventory_record(&catalogue->inventory, id, nullptr);
         } else if (package) {
             fc_ckan_package_add(&map, fc_ckan_site(page->url), package);
         }
@@ -272,7 +272,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     else if (request.role == LIST && !request.after_id[0]) /* later pages count only the rest */
         fc_inventory_report_total(&catalogue->inventory, listing.matches);
 
-    const struct fc_span packages = request.role == LIST ? listing.packages : fc_span(NULL, 0);
+    const struct fc_span packages = request.role == LIST ? listing.packages : fc_span(nullptr, 0);
     enum fc_err err = add_packages(catalogue, page, &request, packages, error);
     if (err == FC_OK && page->link_sink)
         report_next(page, request, &listing);
@@ -319,7 +319,7 @@ static bool is_live(const struct fc_source_page *page)
 static bool is_filtered(const char *url)
 {
     static const char *const neutral[] = {"fq",    "sort",   "rows", "start", "fl",
-                                          "limit", "offset", "page", NULL};
+                                          "limit", "offset", "page", nullptr};
     char rest[FC_FETCH_URL_BYTES];
     struct request request;
     parse_request_url(url, &request);
@@ -327,7 +327,7 @@ static bool is_filtered(const char *url)
     return request.filter[0] || strchr(rest + strcspn(rest, "?"), '=');
 }
 
-static const char *const conventional_paths[] = {"api/3/action/package_search?rows=0", NULL};
+static const char *const conventional_paths[] = {"api/3/action/package_search?rows=0", nullptr};
 
 const struct fc_harvester fc_ckan_harvester = {.name = "ckan",
                                                .discovery_urls = conventional_paths,

@@ -16,7 +16,7 @@
 
 static const char *const conventional_paths[] = {
     "csw" CAPABILITIES, /* pycsw; GeoNetwork's search page */
-    "srv/eng/csw" CAPABILITIES, "geonetwork/srv/eng/csw" CAPABILITIES, CAPABILITIES, NULL};
+    "srv/eng/csw" CAPABILITIES, "geonetwork/srv/eng/csw" CAPABILITIES, CAPABILITIES, nullptr};
 
 /* Decides by the URL as well as the body. Other OGC services send the same exception reports, and a
  * list of records at a URL that is not a GetRecords request is a saved file, which cannot be
@@ -30,7 +30,7 @@ static bool recognises(const struct fc_source_page *page)
     /* Our own requests for one record end in the fragment FC_CSW_RECORD_MARK. Without it, the URL
      * came from an operator, who means that record alone and not the whole service. */
     if (kind == FC_CSW_IS_RECORDS_BY_ID)
-        return strstr(page->url, FC_CSW_RECORD_MARK) != NULL;
+        return strstr(page->url, FC_CSW_RECORD_MARK) != nullptr;
     if (kind == FC_CSW_IS_EXCEPTION)
         return is_get_records || (!has_request && strcasestr(page->url, "csw"));
     return kind == FC_CSW_IS_CAPABILITIES || (kind == FC_CSW_IS_RECORDS && is_get_records);
@@ -88,9 +88,9 @@ static enum fc_err list_record(void *ctx, const struct fc_xml_node *record)
     const struct reader *reader = ctx;
     const char *id = fc_iso_identifier(record);
     if (id[0])
-        fc_inventory_record(&reader->catalogue->inventory, id, NULL);
+        fc_inventory_record(&reader->catalogue->inventory, id, nullptr);
     if (reader->catalogue->inventory.records.count == LISTED_RECORDS_MAX)
-        reader->response->record = NULL;
+        reader->response->record = nullptr;
     return FC_OK;
 }
 
@@ -114,8 +114,8 @@ static enum fc_err read_records(struct fc_catalogue *catalogue, const struct fc_
     response->ctx = &reader;
     catalogue->odds.file = "GetRecords"; /* the URLs are long, and diagnostics name the record */
     enum fc_err err =
-        fc_csw_response_read(page->body, response, has_records ? &catalogue->odds : NULL);
-    response->ctx = NULL;
+        fc_csw_response_read(page->body, response, has_records ? &catalogue->odds : nullptr);
+    response->ctx = nullptr;
     return err;
 }
 
@@ -137,7 +137,7 @@ static void report_counts(struct fc_inventory *inventory, const struct fc_csw_re
 static enum fc_err add_dcat(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                             struct fc_error *error)
 {
-    struct fc_error parse_error = {0};
+    struct fc_error parse_error = {};
     enum fc_err err = fc_catalogue_add(catalogue, page->url, FC_RDF_XML, page->body,
                                        page->final_url, &parse_error);
     if (err != FC_OK)
@@ -149,7 +149,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
                              struct fc_error *error)
 {
     const struct fc_csw_request request = fc_csw_request_of(page->url);
-    struct fc_csw_response response = {0};
+    struct fc_csw_response response = {};
     char text[FC_FETCH_URL_BYTES];
     enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
     if (err == FC_OK)
@@ -210,7 +210,7 @@ static bool record_url(const char *url, const char *key, char out[FC_FETCH_URL_B
 {
     static const char uuid[] = "urn:uuid:";
     char schema[100];
-    struct fc_buf ids = {0};
+    struct fc_buf ids = {};
     size_t len = strcspn(url, "?#");
     (void)fc_csw_parameter(url, "outputSchema", schema, sizeof schema);
     if (fc_csw_schema_of(schema) == FC_CSW_DCAT || strchr(key, ',') || strstr(key, "%2C"))
@@ -233,15 +233,15 @@ static bool record_url(const char *url, const char *key, char out[FC_FETCH_URL_B
 /* For an unknown identifier, GetRecordById answers 200 with no record. */
 static bool is_gone(const struct fc_source_page *page)
 {
-    struct fc_csw_response response = {0};
-    return fc_csw_response_read(page->body, &response, NULL) == FC_OK &&
+    struct fc_csw_response response = {};
+    return fc_csw_response_read(page->body, &response, nullptr) == FC_OK &&
            response.kind == FC_CSW_IS_RECORDS_BY_ID && !response.problem[0] && response.count == 0;
 }
 
 static bool is_live(const struct fc_source_page *page)
 {
-    struct fc_csw_response response = {0};
-    return fc_csw_response_read(page->body, &response, NULL) == FC_OK &&
+    struct fc_csw_response response = {};
+    return fc_csw_response_read(page->body, &response, nullptr) == FC_OK &&
            response.kind == FC_CSW_IS_RECORDS_BY_ID && !response.problem[0] && response.count > 0;
 }
 

@@ -31,7 +31,7 @@ unsigned fc_csw_schema_of(const char *iri)
 /* The fragment is "#csw" followed by these members as decimal numbers, each after a comma. */
 struct fc_csw_request fc_csw_request_of(const char *url)
 {
-    struct fc_csw_request request = {0};
+    struct fc_csw_request request = {};
     unsigned *const fields[] = {&request.step,      &request.schema,   &request.sort,
                                 &request.since_day, &request.start,    &request.size,
                                 &request.total,     &request.received, &request.failures};
@@ -44,7 +44,7 @@ struct fc_csw_request fc_csw_request_of(const char *url)
     }
     bool valid = request.step < FC_CSW_STEPS && request.schema < FC_CSW_SCHEMAS &&
                  request.sort <= FC_CSW_UNSORTED;
-    return valid ? request : (struct fc_csw_request){0};
+    return valid ? request : (struct fc_csw_request){};
 }
 
 /* Copies `text` to a string, and frees it. Returns false, leaving "", if it does not fit. */
@@ -66,7 +66,7 @@ bool fc_csw_parameter(const char *url, const char *name, char *out, size_t size)
     out[0] = 0;
     for (struct fc_span query = fc_url_query(url); fc_url_next_parameter(&query, &parameter);) {
         if (parameter.value.data && fc_ascii_eq(parameter.name, name)) {
-            struct fc_buf value = {0};
+            struct fc_buf value = {};
             if (fc_percent_decode(parameter.value, true, &value) != FC_OK)
                 value.len = 0;
             (void)copy_out(&value, out, size);
@@ -83,7 +83,7 @@ static bool is_replaced(struct fc_span name, bool drop_constraint)
         "service",     "version",      "request",      "acceptVersions",
         "sections",    "resultType",   "typeNames",    "elementSetName",
         "elementName", "outputSchema", "outputFormat", "startPosition",
-        "maxRecords",  "sortBy",       "id",           NULL};
+        "maxRecords",  "sortBy",       "id",           nullptr};
     return name.len == 0 || fc_ascii_is_one_of(name, names) ||
            (drop_constraint && fc_ascii_begins(name, "constraint"));
 }
@@ -163,7 +163,7 @@ static void add_query(struct fc_buf *out, const char *url, const struct fc_csw_r
 bool fc_csw_request_url(const char *url, const struct fc_csw_request *request,
                         char out[FC_FETCH_URL_BYTES])
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     bool capabilities = request->step == FC_CSW_CAPABILITIES;
     /* If the last request asked for changes, its constraint is ours and must not be copied. */
     const struct fc_csw_request before = fc_csw_request_of(url);
@@ -180,7 +180,7 @@ bool fc_csw_request_url(const char *url, const struct fc_csw_request *request,
 
 bool fc_csw_record_url(const char *url, const char *ids, char out[FC_FETCH_URL_BYTES])
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     begin_url(&text, url, "GetRecordById&elementSetName=brief&id=", true);
     fc_buf_text(&text, ids);
     fc_buf_text(&text, FC_CSW_RECORD_MARK);

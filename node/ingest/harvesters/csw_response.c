@@ -35,7 +35,7 @@ struct reader {
 static unsigned parse_count(const char *text)
 {
     enum { LARGEST = 1000000000 }; /* so that the sum of two counts cannot overflow */
-    unsigned long long value = fc_ascii_digit((uint8_t)text[0]) ? strtoull(text, NULL, 10) : 0;
+    unsigned long long value = fc_ascii_digit((uint8_t)text[0]) ? strtoull(text, nullptr, 10) : 0;
     return value < LARGEST ? (unsigned)value : LARGEST;
 }
 
@@ -103,8 +103,8 @@ enum fc_err fc_csw_response_read(struct fc_span bytes, struct fc_csw_response *r
 {
     struct reader reader = {.response = response};
     struct fc_xml_records records = {.ctx = &reader, .is_record = on_start_tag, .each = on_element};
-    struct fc_rdf_diagnostics ignored = {0};
-    struct fc_error error = {0};
+    struct fc_rdf_diagnostics ignored = {};
+    struct fc_error error = {};
     response->kind = fc_csw_response_kind(bytes);
     if (response->kind == FC_CSW_IS_OTHER) {
         fc_rdf_snprintf(response->problem, sizeof response->problem, "it is not a CSW response");

@@ -31,7 +31,7 @@ enum {
     HASH_DIGITS = 16,
 };
 
-static const char *const conventional_paths[] = {".well-known/dspace-version", NULL};
+static const char *const conventional_paths[] = {".well-known/dspace-version", nullptr};
 static const char well_known[] = "/.well-known/dspace-version";
 
 /* Supported versions, newest first. The exception is "2024/1", EDC's name for 2024-1. It is the
@@ -130,7 +130,7 @@ static enum fc_source_page_impact missing_page_impact(const char *url)
 static const struct fc_json_value *versions_in(const struct fc_json_value *response)
 {
     if (fc_json_kind(response) != FC_JSON_OBJECT)
-        return NULL;
+        return nullptr;
     return fc_dsp_member(response, "protocolVersions");
 }
 
@@ -141,9 +141,9 @@ static const char *text_in(const struct fc_json_value *object, const char *name)
 
 static bool recognises(const struct fc_source_page *page)
 {
-    struct fc_json_value *response = NULL;
+    struct fc_json_value *response = nullptr;
     bool has_versions = fc_span_contains(page->body, "protocolVersions") &&
-                        fc_json_parse(page->body, &response, NULL) == FC_OK &&
+                        fc_json_parse(page->body, &response, nullptr) == FC_OK &&
                         versions_in(response);
     fc_json_free(response);
     return has_versions;
@@ -176,7 +176,7 @@ static bool resolve_endpoint(const char *document_url, const char *path,
     size_t len = strlen(path);
     while (len > 0 && path[len - 1] == '/')
         len--;
-    bool is_absolute = strstr(path, "://") != NULL;
+    bool is_absolute = strstr(path, "://") != nullptr;
     bool from_host = origin_len < root_len &&
                      strncmp(path, document_url + origin_len, root_len - origin_len) == 0;
     /* The result starts with `kept` bytes of the document's URL: the origin (https://h), the root
@@ -192,12 +192,12 @@ static bool resolve_endpoint(const char *document_url, const char *path,
 
 bool fc_dataspace_lists_endpoint(const char *document_url, struct fc_span body, const char *url)
 {
-    struct fc_json_value *response = NULL;
+    struct fc_json_value *response = nullptr;
     size_t len = strcspn(url, "?#");
     bool listed = false;
     if (len > 0 && url[len - 1] == '/')
         len--;
-    if (fc_json_parse(body, &response, NULL) != FC_OK)
+    if (fc_json_parse(body, &response, nullptr) != FC_OK)
         return false;
     const struct fc_json_value *list = versions_in(response);
     for (size_t i = 0; i < fc_dsp_item_count(list) && !listed; i++) {
@@ -258,7 +258,7 @@ static bool read_endpoint(const struct fc_source_page *page, const struct fc_jso
 {
     const char *name = text_in(item, "version"), *path = text_in(item, "path");
     const char *binding = text_in(item, "binding");
-    out->version = NULL;
+    out->version = nullptr;
     for (size_t i = 0; name && i < VERSIONS; i++)
         if (is_version(name, versions[i].name))
             out->version = &versions[i];
@@ -273,7 +273,7 @@ static void choose_endpoint(const struct fc_source_page *page, const struct fc_j
 {
     const bool is_given = is_endpoint_given(page);
     struct endpoint listed;
-    best->version = NULL;
+    best->version = nullptr;
     for (size_t i = 0; i < fc_dsp_item_count(list); i++) {
         if (!read_endpoint(page, fc_dsp_item(list, i), &listed) ||
             (is_given &&
@@ -326,9 +326,9 @@ static void report_other_data_spaces(struct fc_catalogue *catalogue,
 static enum fc_err read_versions(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                                  struct fc_error *error)
 {
-    struct fc_json_value *response = NULL;
-    struct endpoint chosen = {.version = NULL};
-    enum fc_err err = fc_json_parse(page->body, &response, NULL);
+    struct fc_json_value *response = nullptr;
+    struct endpoint chosen = {.version = nullptr};
+    enum fc_err err = fc_json_parse(page->body, &response, nullptr);
     if (err == FC_OK)
         choose_endpoint(page, versions_in(response), &chosen);
     if (chosen.version && !is_endpoint_given(page))
@@ -398,7 +398,7 @@ static const char *remote_endpoint(const struct fc_json_value *catalogue)
         fc_dsp_item(fc_dsp_member(catalogue, "distribution"), 0);
     const char *endpoint = fc_dsp_to_dcat_endpoint(service);
     if (fc_dsp_member(catalogue, "dataset") || fc_dsp_member(catalogue, "catalog"))
-        return NULL;
+        return nullptr;
     service = fc_dsp_item(fc_dsp_member(distribution, "accessService"), 0);
     return endpoint ? endpoint : fc_dsp_to_dcat_endpoint(service);
 }
@@ -436,13 +436,13 @@ static size_t link_sub_catalogues(const struct fc_source_page *page,
 static void report_unfollowed(struct fc_catalogue *catalogue, const struct fc_source_page *page)
 {
     const struct position position = position_of(page->url);
-    struct fc_json_value *response = NULL;
+    struct fc_json_value *response = nullptr;
     char text[128];
     /* A text search for the member "catalog", with any prefix, avoids parsing most pages again. */
     if (!fc_span_contains(page->body, "catalog\"") ||
-        fc_json_parse(page->body, &response, NULL) != FC_OK)
+        fc_json_parse(page->body, &response, nullptr) != FC_OK)
         return;
-    size_t count = link_sub_catalogues(page, response, &position, NULL);
+    size_t count = link_sub_catalogues(page, response, &position, nullptr);
     fc_json_free(response);
     snprintf(text, sizeof text,
              "%zu sub-catalogues are not followed: the limits are %d on a page and %d levels",
@@ -456,9 +456,9 @@ static void next_pages(const struct fc_catalogue *catalogue, const struct fc_sou
                        const struct fc_source_link_sink *link_sink)
 {
     const struct position position = position_of(page->url);
-    struct fc_json_value *response = NULL;
+    struct fc_json_value *response = nullptr;
     (void)catalogue;
-    if (fc_json_parse(page->body, &response, NULL) != FC_OK)
+    if (fc_json_parse(page->body, &response, nullptr) != FC_OK)
         return;
     if (!position.version) {
         link_first_request(page, response, link_sink);

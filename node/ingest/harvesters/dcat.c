@@ -28,7 +28,7 @@ static const char *const conventional_paths[] = {
     "dcat/catalog.ttl", /* fedcat */
     "data.json",        /* Socrata, DKAN */
     FC_DKAN_PACKAGES,
-    NULL};
+    nullptr};
 
 /* Whether the JSON-LD refers to a context by URL, other than schema.org's. Such a catalogue need
  * not mention DCAT at all. */
@@ -58,7 +58,7 @@ static bool recognises(const struct fc_source_page *page)
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                              struct fc_error *error)
 {
-    struct fc_error parse_error = {0};
+    struct fc_error parse_error = {};
     bool html = fc_media_is_html(page->media_type, page->body);
     enum fc_rdf_syntax syntax = fc_media_detect_syntax(page->media_type, page->url, page->body);
     if (!syntax && !fc_catalogue_file_is_converted(page->body)) {

@@ -24,7 +24,7 @@ static void link_with_parameter(const struct page_links *paging, const char *nam
                                 const char *value)
 {
     char url[FC_FETCH_URL_BYTES];
-    fc_url_query_without(paging->page->final_url, (const char *const[]){name, NULL}, url);
+    fc_url_query_without(paging->page->final_url, (const char *const[]){name, nullptr}, url);
     if (fc_url_query_add(url, name, value))
         paging->link_sink->add(paging->link_sink->ctx, url);
 }
@@ -44,7 +44,7 @@ static struct fc_span file_name(const char *url)
  * it, and builds the link from a configured address that may lack the portal's path. */
 static bool is_ckan_link(const char *from, const char *link)
 {
-    static const char *const known[] = {"page", "q", "fq", "modified_since", "profiles", NULL};
+    static const char *const known[] = {"page", "q", "fq", "modified_since", "profiles", nullptr};
     char rest[FC_FETCH_URL_BYTES];
     fc_url_query_without(link, known, rest);
     return !strchr(rest, '?') && fc_span_begins(file_name(link), fc_span_str("/catalog.")) &&
@@ -65,7 +65,7 @@ static void follow_link(void *ctx, const char *link)
 static uint64_t query_number(const char *url, const char *name, uint64_t fallback)
 {
     char value[FC_FETCH_URL_BYTES];
-    return fc_url_query_get(url, name, value) ? strtoull(value, NULL, 10) : fallback;
+    return fc_url_query_get(url, name, value) ? strtoull(value, nullptr, 10) : fallback;
 }
 
 /* Whether this is a page from piveau that has datasets but no Hydra paging. piveau lists datasets

@@ -37,7 +37,7 @@ void fc_event_list_url(const char *url, unsigned size, const char *type, const c
 enum fc_err fc_event_list_parse(struct fc_span body, struct fc_event_list *list,
                                 struct fc_error *error)
 {
-    struct fc_error parse_error = {0};
+    struct fc_error parse_error = {};
     *list = (struct fc_event_list){.count = 0};
     enum fc_err err = fc_json_parse(body, &list->events, &parse_error);
     if (err == FC_E_JSON) {
@@ -50,7 +50,7 @@ enum fc_err fc_event_list_parse(struct fc_span body, struct fc_event_list *list,
     list->count = fc_json_count(list->events);
     if (list->count > 0) {
         const char *id = fc_json_get_text(fc_json_at(list->events, list->count - 1), "id");
-        list->last = id && id[0] ? id : NULL;
+        list->last = id && id[0] ? id : nullptr;
     }
     return err;
 }
@@ -80,7 +80,7 @@ static enum fc_err visit_event(const struct fc_json_value *value,
     enum fc_err err = fc_ces_event_read(value, &event, &why);
     if (err == FC_E_FORMAT) {
         if (visitor->invalid)
-            visitor->invalid(visitor->ctx, event.id, NULL, why.text);
+            visitor->invalid(visitor->ctx, event.id, nullptr, why.text);
         err = FC_OK;
     } else if (err == FC_OK && event.content.len == 0) {
         err = visit_pointers(&event, visitor);

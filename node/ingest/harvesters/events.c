@@ -18,7 +18,7 @@
 enum { PAGE_EVENTS = 200 }; /* events per request */
 static const char list_path[] = "credentials-events";
 static const char *const conventional_paths[] = {"v2/credentials-events", "credentials-events",
-                                                 NULL};
+                                                 nullptr};
 
 /* When a credential's URL is queued, the hash that its event announced is appended as a fragment,
  * which is not sent. "#sha256:" precedes a hash of the raw bytes, and "#jcs:" one of the canonical
@@ -58,14 +58,14 @@ static bool is_credential_url(const char *url)
  * the URL names the list. */
 static bool recognises(const struct fc_source_page *page)
 {
-    struct fc_json_value *list = NULL;
-    bool url_names_list = strstr(page->url, list_path) != NULL;
+    struct fc_json_value *list = nullptr;
+    bool url_names_list = strstr(page->url, list_path) != nullptr;
     bool may_be_list = url_names_list || memmem(page->body.data, page->body.len, "specversion", 11);
-    if (!may_be_list || fc_json_parse(page->body, &list, NULL) != FC_OK)
+    if (!may_be_list || fc_json_parse(page->body, &list, nullptr) != FC_OK)
         return false;
     bool is_list = false;
     if (fc_json_kind(list) == FC_JSON_ARRAY && fc_json_count(list) > 0)
-        is_list = fc_json_get_text(fc_json_at(list, 0), "specversion") != NULL;
+        is_list = fc_json_get_text(fc_json_at(list, 0), "specversion") != nullptr;
     else if (fc_json_kind(list) == FC_JSON_ARRAY)
         is_list = url_names_list;
     fc_json_free(list);
@@ -75,8 +75,8 @@ static bool recognises(const struct fc_source_page *page)
 static void link_next_page(const char *url, const char *last,
                            const struct fc_source_link_sink *link_sink)
 {
-    struct fc_buf next_url = {0};
-    fc_event_list_url(url, PAGE_EVENTS, NULL, last, &next_url);
+    struct fc_buf next_url = {};
+    fc_event_list_url(url, PAGE_EVENTS, nullptr, last, &next_url);
     if (!next_url.failed && next_url.len <= FC_FETCH_URL_BYTES &&
         strcmp((char *)next_url.data, url) != 0)
         link_sink->add(link_sink->ctx, (const char *)next_url.data);
@@ -105,7 +105,7 @@ static void next_pages(const struct fc_catalogue *catalogue, const struct fc_sou
     (void)catalogue;
     if (is_credential_url(page->url))
         return;
-    if (fc_event_list_parse(page->body, &list, NULL) == FC_OK &&
+    if (fc_event_list_parse(page->body, &list, nullptr) == FC_OK &&
         fc_event_list_walk(&list, &visitor) == FC_OK && list.last)
         link_next_page(page->url, list.last, link_sink);
     fc_json_free(list.events);
@@ -142,7 +142,7 @@ static void report_invalid(void *ctx, const char *id, const char *iri, const cha
 
 static enum fc_err add_document(void *ctx, const char *id, struct fc_span bytes)
 {
-    return fc_signed_documents_add(ctx, place_of(id), NULL, bytes);
+    return fc_signed_documents_add(ctx, place_of(id), nullptr, bytes);
 }
 
 static enum fc_err read_events(struct fc_catalogue *catalogue, const struct fc_source_page *page,

@@ -19,7 +19,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
 }
 
 const struct fc_harvester fc_rates_harvester = {.name = FC_SOURCE_KIND_RATES,
-                                                .discovery_urls = (const char *const[]){NULL},
+                                                .discovery_urls = (const char *const[]){nullptr},
                                                 .recognises = recognises,
                                                 .read = read_page,
                                                 .publishes_documents = true};

@@ -35,7 +35,7 @@ static enum fc_err create_fetches(struct fc_follow *follow)
 
 enum fc_err fc_follow_create(const struct fc_follow_setup *setup, struct fc_follow **follow)
 {
-    *follow = NULL;
+    *follow = nullptr;
     if ((strncmp(setup->url, "http://", 7) != 0 && strncmp(setup->url, "https://", 8) != 0) ||
         strlen(setup->url) > FC_FOLLOW_URL_BYTES_MAX)
         return FC_E_ARG;
@@ -119,7 +119,7 @@ static bool wants_pointers(void *ctx, const char *id)
     if (!follow->setup.pointers) {
         fc_follow_position_note_skipped(&follow->position, FC_FOLLOW_POINTERS);
         report_skipped(
-            follow, id, NULL,
+            follow, id, nullptr,
             "only references a credential: follow the service's v2 endpoint, or use --pointers");
     }
     return follow->setup.pointers;
@@ -174,7 +174,7 @@ static enum fc_err wait_or_skip(struct fc_follow *follow, const char *id, const 
 static enum fc_err fetch_and_deliver(void *ctx, const char *id,
                                      const struct fc_ces_pointer *pointer)
 {
-    struct fc_buf content = {0};
+    struct fc_buf content = {};
     struct fc_error why;
     enum fc_err err = download_document(ctx, pointer, &content, &why);
     if (err == FC_OK) {
@@ -193,7 +193,7 @@ static enum fc_err fetch_and_deliver(void *ctx, const char *id,
  * position is cleared, so that the next step starts from the first event. */
 static enum fc_err get_page(struct fc_follow *follow, struct fc_buf *body, struct fc_error *error)
 {
-    struct fc_buf url = {0};
+    struct fc_buf url = {};
     char *last = follow->position.last_id;
     unsigned status = 0;
     fc_follow_url(follow->setup.url, follow->setup.type, last, &url);
@@ -248,7 +248,7 @@ static enum fc_err process_page(struct fc_follow *follow, const struct fc_event_
 
 enum fc_err fc_follow_step(struct fc_follow *follow, size_t *events, struct fc_error *error)
 {
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     struct fc_event_list list = {.count = 0};
     *events = 0;
     fc_error_clear(error);

@@ -30,7 +30,7 @@ static enum fc_err prepare_path(struct fc_follow_position *position, const struc
     if (err == FC_OK && mkdir(folder, 0700) != 0 && errno != EEXIST)
         err = fc_file_error(errno);
     if (err == FC_OK && asprintf(&position->path, "%s/%s.json", folder, digits) < 0) {
-        position->path = NULL;
+        position->path = nullptr;
         err = FC_E_NOMEM;
     }
     free(folder);
@@ -72,14 +72,14 @@ static enum fc_err read_fields(struct fc_follow_position *position,
 enum fc_err fc_follow_position_load(struct fc_follow_position *position, const struct fc_home *home,
                                     unsigned options)
 {
-    struct fc_buf text = {0};
-    struct fc_json_value *value = NULL;
+    struct fc_buf text = {};
+    struct fc_json_value *value = nullptr;
     enum fc_err err = prepare_path(position, home);
     if (err != FC_OK)
         return err;
     err = fc_file_read(position->path, STATE_BYTES_MAX, &text);
     if (err == FC_OK)
-        err = fc_json_parse(fc_buf_span(&text), &value, NULL);
+        err = fc_json_parse(fc_buf_span(&text), &value, nullptr);
     if (err == FC_OK)
         err = read_fields(position, value, options);
     fc_json_free(value);
@@ -91,9 +91,9 @@ enum fc_err fc_follow_position_load(struct fc_follow_position *position, const s
 
 enum fc_err fc_follow_position_save(const struct fc_follow_position *position)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "url", position->url);
     fc_json_text(json, "type", position->type);
     fc_json_hash(json, "participant", position->participant);

@@ -24,7 +24,7 @@ static bool has_position(const char *folder, const char *feed_digits)
     DIR *directory = opendir(folder);
     bool found = false;
     for (const struct dirent *file; directory && !found && (file = readdir(directory));) {
-        struct fc_buf text = {0};
+        struct fc_buf text = {};
         char *path = fc_path_join(folder, file->d_name);
         found = path && fc_span_ends(fc_span_str(path), ".json") &&
                 fc_file_read(path, SIZE_MAX / 2, &text) == FC_OK &&
@@ -44,8 +44,8 @@ static enum fc_err collect_key(void *keys, const struct fc_message_entry *messag
 
 static enum fc_err list_inherited(const struct fc_publisher *publisher, struct fc_buf *hashes)
 {
-    struct fc_harvest_keys keys = {0};
-    struct fc_buf content = {0};
+    struct fc_harvest_keys keys = {};
+    struct fc_buf content = {};
     enum fc_err err = fc_held_entries(publisher, collect_key, &keys);
     if (err == FC_E_MISSING) /* nothing was published yet */
         err = FC_OK;
@@ -67,7 +67,7 @@ static enum fc_err list_inherited(const struct fc_publisher *publisher, struct f
 static enum fc_err create_file(const struct fc_publisher *publisher, const char *folder,
                                const char *feed_digits, const char *path)
 {
-    struct fc_buf hashes = {0};
+    struct fc_buf hashes = {};
     enum fc_err err = FC_OK;
     if (mkdir(folder, 0700) != 0 && errno != EEXIST)
         return fc_file_error(errno);
@@ -85,7 +85,7 @@ enum fc_err fc_followed_init(struct fc_followed *followed, const struct fc_publi
     fc_hex(publisher->participant.b, sizeof publisher->participant.b, digits);
     (void)snprintf(name, sizeof name, "%s.documents", digits);
     char *folder = fc_home_path(publisher->home, "follow");
-    char *path = folder ? fc_path_join(folder, name) : NULL;
+    char *path = folder ? fc_path_join(folder, name) : nullptr;
     enum fc_err err = path ? FC_OK : FC_E_NOMEM;
     if (err == FC_OK && access(path, F_OK) != 0)
         err = create_file(publisher, folder, digits, path);
@@ -104,7 +104,7 @@ void fc_followed_finish(struct fc_followed *followed)
     if (followed->path)
         close(followed->fd);
     free(followed->path);
-    followed->path = NULL;
+    followed->path = nullptr;
 }
 
 /* An append that failed halfway shifts the later hashes, so every offset is tried. */
@@ -118,9 +118,9 @@ static bool is_listed(const struct fc_buf *hashes, const char *domain, struct fc
  * valid, or 0. */
 static int64_t dated_ms(struct fc_span bytes)
 {
-    struct fc_document document = {0};
+    struct fc_document document = {};
     int64_t latest_ms = 0;
-    if (fc_document_read(bytes, &document, NULL) == FC_OK) {
+    if (fc_document_read(bytes, &document, nullptr) == FC_OK) {
         const char *const texts[] = {document.about.issued, document.about.modified,
                                      document.about.valid_from};
         for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
@@ -137,7 +137,7 @@ static int64_t dated_ms(struct fc_span bytes)
 static enum fc_err check_replacement(const struct fc_followed *followed, struct fc_span existing,
                                      struct fc_span document, bool *is_allowed)
 {
-    struct fc_buf hashes = {0};
+    struct fc_buf hashes = {};
     const enum fc_err err = fc_file_read(followed->path, SIZE_MAX / 2, &hashes);
     *is_allowed = is_listed(&hashes, claimed_domain, existing) ||
                   (is_listed(&hashes, inherited_domain, existing) &&
@@ -150,7 +150,7 @@ enum fc_err fc_followed_claim(struct fc_followed *followed, const struct fc_publ
                               const struct fc_hash *key_hash, struct fc_span document,
                               bool *is_claimed)
 {
-    struct fc_buf existing = {0};
+    struct fc_buf existing = {};
     enum fc_err err = fc_held_content(publisher, key_hash, &existing);
     /* Claiming an equal entry lets a follower go on after its files were lost, as in a restore. */
     *is_claimed =

@@ -8,7 +8,7 @@
 #include "node/formats/dcat_import/catalogue.h"
 #include "node/ingest/harvesters/ldes_state.h"
 
-static const char *const conventional_paths[] = {NULL}; /* no conventional paths */
+static const char *const conventional_paths[] = {nullptr}; /* no conventional paths */
 
 /* Returns a file name from which the page's syntax can be guessed. It has the extension for the
  * media type, since many URLs have none. For an unknown media type, it is the URL. */
@@ -35,7 +35,7 @@ static bool recognises(const struct fc_source_page *page)
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                              struct fc_error *error)
 {
-    struct fc_error parse_error = {0};
+    struct fc_error parse_error = {};
     enum fc_rdf_syntax syntax = fc_rdf_guess(name_of(page), page->body);
     if (!syntax)
         return fc_error_set(error, FC_E_FORMAT, "the response is not a page of an event stream");
@@ -72,7 +72,7 @@ static void next_pages(const struct fc_catalogue *catalogue, const struct fc_sou
 
 static enum fc_err reduce_to_state(struct fc_catalogue *catalogue)
 {
-    struct fc_rdf *state = NULL;
+    struct fc_rdf *state = nullptr;
     enum fc_err err = FC_OK;
     if (catalogue->rdf)
         err = fc_ldes_state_build(catalogue->rdf, &state, &catalogue->inventory);

@@ -294,6 +294,6 @@ enum fc_err fc_ldes_state_build(struct fc_rdf *stream, struct fc_rdf **state,
     free(builder.new_ids);
     if (err != FC_OK)
         fc_rdf_destroy(builder.state);
-    *state = err == FC_OK ? builder.state : NULL;
+    *state = err == FC_OK ? builder.state : nullptr;
     return err;
 }

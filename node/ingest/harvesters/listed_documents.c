@@ -125,7 +125,7 @@ static bool listing_init(struct listing *listing, const struct fc_rdf *rdf)
         else if (is_one_of(listing->listings, LISTINGS, triple.p))
             listing->has_datasets = listing->marks[triple.o] & DESCRIBED;
     }
-    return listing->marks != NULL;
+    return listing->marks != nullptr;
 }
 
 /* Writes the URL to crawl for a listed term, with a final "#" if it is a `document`. Returns false
@@ -293,7 +293,7 @@ static enum fc_err list_datasets_instead_of_urls(struct fc_rdf *rdf, const struc
 enum fc_err fc_listing_resolve(struct fc_catalogue *catalogue)
 {
     struct fc_rdf *rdf = catalogue->rdf;
-    struct listing listing = {0};
+    struct listing listing = {};
     if (!rdf || fc_rdf_find_iri(rdf, DESCRIBES) == FC_RDF_NONE)
         return FC_OK;
     /* `names` is indexed by term id. It has twice the present number of terms, because

@@ -22,9 +22,9 @@ struct ids { /* sorted, and so also by their stable prefix */
 /* For example, the stable prefix is "MQ==:MQ==:" if a UUID in Base64 follows it. */
 size_t fc_offer_id_stable_length(struct fc_span id)
 {
-    const uint8_t *first = id.len ? memchr(id.data, ':', id.len) : NULL;
-    const uint8_t *last = first ? memrchr(id.data, ':', id.len) : NULL;
-    struct fc_buf suffix = {0};
+    const uint8_t *first = id.len ? memchr(id.data, ':', id.len) : nullptr;
+    const uint8_t *last = first ? memrchr(id.data, ':', id.len) : nullptr;
+    struct fc_buf suffix = {};
     if (!last || last == first) /* three parts, optionally after "urn:" */
         return 0;
     size_t stable_len = (size_t)(last - id.data) + 1;
@@ -53,7 +53,7 @@ static void sort_ids(struct ids *ids)
 static const struct fc_span *find_by_prefix(const struct ids *ids, struct fc_span prefix)
 {
     size_t low = fc_lower_bound(i, ids->count, fc_span_cmp(ids->list[i], prefix) < 0);
-    return low < ids->count && fc_span_begins(ids->list[low], prefix) ? &ids->list[low] : NULL;
+    return low < ids->count && fc_span_begins(ids->list[low], prefix) ? &ids->list[low] : nullptr;
 }
 
 /* `ids` borrows from `text`. */
@@ -77,7 +77,7 @@ static enum fc_err find_replacement(struct fc_rdf *rdf, const struct ids *ids, f
     struct fc_span text = fc_rdf_term(rdf, id).text;
     size_t stable_len = fc_offer_id_stable_length(text);
     const struct fc_span *stored =
-        stable_len ? find_by_prefix(ids, fc_span(text.data, stable_len)) : NULL;
+        stable_len ? find_by_prefix(ids, fc_span(text.data, stable_len)) : nullptr;
     const struct fc_rdf_term term = {.kind = FC_RDF_LITERAL, .text = stored ? *stored : text};
     if (!stored)
         return FC_OK;
@@ -86,7 +86,7 @@ static enum fc_err find_replacement(struct fc_rdf *rdf, const struct ids *ids, f
 
 enum fc_err fc_offer_ids_restore(struct fc_rdf *rdf, const char *folder)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     struct ids ids = {.count = 0};
     fc_rdf_id uid = fc_rdf_find_iri(rdf, FC_ODRL "uid"), terms = fc_rdf_term_count(rdf);
     enum fc_err err = read_ids(folder, "offers", &text, &ids);
@@ -132,7 +132,7 @@ static enum fc_err collect_ids(const struct fc_rdf *rdf, struct ids *ids)
 /* Writes `ids`, and those of `earlier` that belong to other offers. */
 static enum fc_err write_ids(const char *folder, const struct ids *ids, const struct ids *earlier)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     char *path = fc_path_join(folder, "offers");
     for (size_t i = 0; i < ids->count + earlier->count; i++) {
         const struct fc_span *id = i < ids->count ? &ids->list[i] : &earlier->list[i - ids->count];
@@ -152,7 +152,7 @@ static enum fc_err write_ids(const char *folder, const struct ids *ids, const st
 
 enum fc_err fc_offer_ids_save(const struct fc_rdf *rdf, const char *folder, bool forget_others)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     struct ids ids = {.count = 0}, before = {.count = 0};
     enum fc_err err = collect_ids(rdf, &ids);
     if (err == FC_OK && !forget_others)
@@ -173,7 +173,7 @@ static enum fc_err restore_hashed_id(struct fc_rdf *rdf, const struct ids *befor
 {
     const struct fc_span text = fc_rdf_term(rdf, id).text;
     const size_t stable_len = fc_offer_id_stable_length(text);
-    struct fc_buf kept = {0};
+    struct fc_buf kept = {};
     if (stable_len == 0)
         return FC_OK;
 
@@ -201,7 +201,7 @@ static enum fc_err restore_hashed_id(struct fc_rdf *rdf, const struct ids *befor
 enum fc_err fc_offer_ids_keep_hashed(struct fc_rdf *rdf, const char *folder, bool save)
 {
     static const char file[] = "restricted_offers";
-    struct fc_buf text = {0}, lines = {0};
+    struct fc_buf text = {}, lines = {};
     struct ids before = {.count = 0};
     const fc_rdf_id uid = fc_rdf_find_iri(rdf, FC_ODRL "uid");
     size_t count;

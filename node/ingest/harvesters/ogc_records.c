@@ -38,7 +38,7 @@ static bool find_link(struct fc_span object, const char *rel, char out[FC_FETCH_
     struct fc_json_skim skim;
     struct fc_span link;
     (void)fc_json_skim_open(&skim, fc_json_skim_member(object, "links"));
-    while (fc_json_skim_next(&skim, NULL, &link)) {
+    while (fc_json_skim_next(&skim, nullptr, &link)) {
         char type[128];
         fc_json_skim_text(fc_json_skim_member(link, "type"), type, sizeof type);
         fc_json_skim_text(fc_json_skim_member(link, "href"), out, FC_FETCH_URL_BYTES);
@@ -62,7 +62,7 @@ static bool leads_to_records(struct fc_span body)
     struct fc_json_skim skim;
     struct fc_span collection;
     (void)fc_json_skim_open(&skim, fc_json_skim_member(body, "collections"));
-    while (fc_json_skim_next(&skim, NULL, &collection))
+    while (fc_json_skim_next(&skim, nullptr, &collection))
         if (holds_records(collection))
             return true;
     return holds_records(body) || find_link(body, CATALOGUE, url);
@@ -77,7 +77,7 @@ static struct fc_span items_url_of(const char *url)
     if (fc_span_ends(path, ".json"))
         path.len -= strlen(".json");
     bool is_items = path.len > strlen("/items") && fc_span_ends(path, "/items");
-    return is_items ? path : fc_span(NULL, 0);
+    return is_items ? path : fc_span(nullptr, 0);
 }
 
 /* Records are GeoJSON features, so a page of items has a "features" member. The converter checks
@@ -152,7 +152,8 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     catalogue->odds.file = "record"; /* the name in diagnostics; a page's URL would not help */
     if (items)
         read_totals(&catalogue->inventory, page);
-    while (!is_counting(page->url) && map.err == FC_OK && fc_json_skim_next(&skim, NULL, &text)) {
+    while (!is_counting(page->url) && map.err == FC_OK &&
+           fc_json_skim_next(&skim, nullptr, &text)) {
         const struct fc_json_view *record = fc_json_sequence_load(&sequence, &map, text);
         if (record)
             fc_ogc_record_add(&map, items_url_of(page->url), record);
@@ -165,7 +166,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
 static void descend(const struct fc_source_page *page, const char *link, bool items,
                     const struct fc_source_link_sink *link_sink)
 {
-    static const char *const replaced[] = {"f", "limit", NULL};
+    static const char *const replaced[] = {"f", "limit", nullptr};
     char url[FC_FETCH_URL_BYTES], filter[FC_FETCH_URL_BYTES];
     fc_url_query_without(link, replaced, url);
     if (has_updated_filter(page->url, filter) && !fc_url_query_add(url, "filter", filter))
@@ -188,7 +189,7 @@ static void descend_to_items(const struct fc_source_page *page,
     if (holds_records(page->body) && find_link(page->body, "items", link)) {
         descend(page, link, true, link_sink);
     } else if (fc_json_skim_open(&skim, fc_json_skim_member(page->body, "collections"))) {
-        while (fc_json_skim_next(&skim, NULL, &collection))
+        while (fc_json_skim_next(&skim, nullptr, &collection))
             if (holds_records(collection) && find_link(collection, "items", link))
                 descend(page, link, true, link_sink);
         if (find_link(page->body, "next", link))
@@ -202,7 +203,7 @@ static void descend_to_items(const struct fc_source_page *page,
  * list, requests the probe, unless the operator's URL has its own filter. */
 static void request_count(const char *last_url, const struct fc_source_link_sink *link_sink)
 {
-    static const char *const replaced[] = {"f", "limit", "offset", "startindex", "filter", NULL};
+    static const char *const replaced[] = {"f", "limit", "offset", "startindex", "filter", nullptr};
     char url[FC_FETCH_URL_BYTES], filter[FC_FETCH_URL_BYTES];
     bool was_changes = has_updated_filter(last_url, filter);
     fc_url_query_without(last_url, replaced, url);
@@ -225,7 +226,7 @@ static void next_pages(const struct fc_catalogue *catalogue, const struct fc_sou
         return;
     if (!fc_json_skim_open(&skim, fc_json_skim_member(page->body, "features"))) {
         descend_to_items(page, link_sink);
-    } else if (fc_json_skim_next(&skim, NULL, &first) && find_link(page->body, "next", link)) {
+    } else if (fc_json_skim_next(&skim, nullptr, &first) && find_link(page->body, "next", link)) {
         /* The parameter "f" selects the format. If this page had it and the link lacks it, add it
          * again. Otherwise the server would go by our Accept header, which prefers JSON-LD. */
         if (!fc_url_query_get(page->url, "f", format) || fc_url_query_get(link, "f", format) ||
@@ -250,7 +251,7 @@ static enum fc_source_page_impact missing_page_impact(const char *url)
 
 static bool changes_url(const char *url, uint64_t since_ms, char out[FC_FETCH_URL_BYTES])
 {
-    static const char *const none[] = {NULL};
+    static const char *const none[] = {nullptr};
     char since[FC_DATE_TEXT_BYTES], filter[FC_FETCH_URL_BYTES];
     if (fc_url_query_get(url, "filter", filter))
         return false;
@@ -269,13 +270,13 @@ static bool is_live(const struct fc_source_page *page)
 /* Whether the source's URL has a parameter that may select only some of the records. */
 static bool is_filtered(const char *url)
 {
-    static const char *const neutral[] = {"f", "limit", "lang", "sortby", NULL};
+    static const char *const neutral[] = {"f", "limit", "lang", "sortby", nullptr};
     char rest[FC_FETCH_URL_BYTES];
     fc_url_query_without(url, neutral, rest);
-    return strchr(rest + strcspn(rest, "?"), '=') != NULL;
+    return strchr(rest + strcspn(rest, "?"), '=') != nullptr;
 }
 
-static const char *const conventional_paths[] = {"collections?f=json", NULL};
+static const char *const conventional_paths[] = {"collections?f=json", nullptr};
 
 const struct fc_harvester fc_ogc_records_harvester = {.name = "ogc-records",
                                                       .discovery_urls = conventional_paths,

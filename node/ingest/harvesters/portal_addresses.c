@@ -62,7 +62,7 @@ static bool strip_pattern(const char *pattern, struct fc_span *path, struct fc_s
 {
     for (size_t left = strlen(pattern); left > 0;) {
         const char *wanted = memrchr(pattern, '/', left);
-        const uint8_t *slash = path->len ? memrchr(path->data, '/', path->len) : NULL;
+        const uint8_t *slash = path->len ? memrchr(path->data, '/', path->len) : nullptr;
         if (!slash)
             return false;
         const struct fc_span segment = fc_span(slash, (size_t)(path->data + path->len - slash));
@@ -85,7 +85,7 @@ static bool strip_pattern(const char *pattern, struct fc_span *path, struct fc_s
 /* Removes a last segment such as "/de" or "/pt_BR"; false if there is none. */
 static bool strip_language(struct fc_span *path)
 {
-    const uint8_t *slash = path->len ? memrchr(path->data, '/', path->len) : NULL;
+    const uint8_t *slash = path->len ? memrchr(path->data, '/', path->len) : nullptr;
     size_t len = slash ? (size_t)(path->data + path->len - slash) : 0;
     path->len -= len;
     return (len == 3 || (len == 6 && slash[3] == '_')) && fc_ascii_letter(slash[1]) &&
@@ -124,7 +124,7 @@ bool fc_portal_address_next(const char *page, bool exists, size_t *cursor,
                             char out[FC_FETCH_URL_BYTES])
 {
     static const char *const neutral[] = {"locale", "lang", "page", "limit",
-                                          "offset", "sort", "f",    NULL};
+                                          "offset", "sort", "f",    nullptr};
     char url[FC_FETCH_URL_BYTES];
     fc_url_query_without(page, neutral, url);
     /* Any other parameter may select a part of the page's datasets, so no rule applies then.

@@ -70,7 +70,7 @@ static enum fc_err add_request(void *ctx, const char *address, bool may_leave_ho
 static enum fc_err read_mapped(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                                struct fc_error *error)
 {
-    struct fc_buf json = {0};
+    struct fc_buf json = {};
     struct request_sink sink = {page, error};
     enum fc_err err = fc_response_normalise(page->body, true, &json, error);
     if (err == FC_OK && page->link_sink)
@@ -89,7 +89,7 @@ static enum fc_err convert_mapped(struct fc_catalogue *catalogue, struct fc_erro
 }
 
 const struct fc_harvester fc_mapped_harvester = {.name = FC_SOURCE_KIND_MAPPED,
-                                                 .discovery_urls = (const char *const[]){NULL},
+                                                 .discovery_urls = (const char *const[]){nullptr},
                                                  .recognises = recognises_nothing,
                                                  .read = read_mapped,
                                                  .convert_list = convert_mapped,
@@ -111,7 +111,7 @@ static bool locate(void *ctx, const char *collection, const struct fc_json_value
     const char *href = fc_json_get_text(reference, "href"), *id = fc_json_get_text(reference, "id");
     const bool has_url = href && (fc_url_is_web(fc_span_str(href)) || href[0] == '/');
     const struct fc_span path = fc_url_split(fc_span_str(list_url)).path;
-    struct fc_buf sibling = {0};
+    struct fc_buf sibling = {};
     fc_buf_format(&sibling, "%s%s/", fc_span_ends(path, "/") ? "../" : "./", collection);
     fc_percent_encode(fc_span_str(id ? id : ""), &sibling);
     fc_buf_append(&sibling, "", 1);
@@ -131,7 +131,7 @@ static uint64_t number_in_query(const char *url, const char *name)
 {
     char text[FC_URL_BYTES];
     (void)fc_url_query_get(url, name, text);
-    return strtoull(text, NULL, 10);
+    return strtoull(text, nullptr, 10);
 }
 
 /* Without X-Total-Count, a page that looks full is taken to have a next one, until the server
@@ -149,7 +149,7 @@ static void link_next_page(struct fc_price_list *list, const struct fc_source_pa
     if (page->total_count > skipped + list->announced)
         list->announced = page->total_count - skipped;
     (void)snprintf(offset, sizeof offset, "%" PRIu64, next);
-    fc_url_query_without(page->url, (const char *const[]){"offset", NULL}, url);
+    fc_url_query_without(page->url, (const char *const[]){"offset", nullptr}, url);
     if (count > 0 && !repeats && (page->total_count > 0 ? next < page->total_count : looks_full) &&
         fc_url_query_add(url, "offset", offset))
         page->link_sink->add(page->link_sink->ctx, url);
@@ -159,13 +159,13 @@ static enum fc_err examine_offers(struct fc_price_list *list, const struct fc_so
                                   struct fc_span json, struct fc_error *error)
 {
     struct link_finder finder = {list, page->link_sink};
-    struct fc_json_value *value = NULL;
+    struct fc_json_value *value = nullptr;
     enum fc_err err = fc_json_parse(json, &value, error);
     const bool is_list_url = has_same_path(page->url, list->settings.url);
     const bool is_page = fc_listed_offers_is_page(value) || fc_span_eq(json, fc_span_str("[]"));
     if (err == FC_OK && is_list_url && is_page)
         link_next_page(list, page, fc_json_count(value));
-    if (err == FC_OK && (is_list_url ? is_page : fc_json_get(value, "id") != NULL))
+    if (err == FC_OK && (is_list_url ? is_page : fc_json_get(value, "id") != nullptr))
         fc_listed_offers_visit_links(value, &(struct fc_offer_locator){&finder, locate});
     else if (err == FC_OK && !(is_list_url && fc_listed_offers_detect(json)))
         err = fc_error_set(error, FC_E_FORMAT, "it is no longer %s, so the API may have changed",
@@ -177,7 +177,7 @@ static enum fc_err examine_offers(struct fc_price_list *list, const struct fc_so
 static enum fc_err read_offers(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                                struct fc_error *error)
 {
-    struct fc_buf json = {0};
+    struct fc_buf json = {};
     enum fc_err err = fc_response_normalise(page->body, false, &json, error);
     if (err == FC_OK && page->link_sink)
         err = examine_offers(catalogue->list, page, fc_buf_span(&json), error);
@@ -189,7 +189,7 @@ static enum fc_err read_offers(struct fc_catalogue *catalogue, const struct fc_s
 
 static enum fc_err convert_offers(struct fc_catalogue *catalogue, struct fc_error *error)
 {
-    struct link_finder finder = {catalogue->list, NULL};
+    struct link_finder finder = {catalogue->list, nullptr};
     const struct fc_offer_locator locator = {&finder, locate};
     const struct fc_list_sink sink = sink_into(catalogue);
     return end_conversion(catalogue,
@@ -197,7 +197,7 @@ static enum fc_err convert_offers(struct fc_catalogue *catalogue, struct fc_erro
 }
 
 const struct fc_harvester fc_offers_harvester = {.name = FC_SOURCE_KIND_OFFERS,
-                                                 .discovery_urls = (const char *const[]){NULL},
+                                                 .discovery_urls = (const char *const[]){nullptr},
                                                  .recognises = recognises_nothing,
                                                  .read = read_offers,
                                                  .convert_list = convert_offers,

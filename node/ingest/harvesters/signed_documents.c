@@ -11,9 +11,9 @@
 enum fc_err fc_signed_documents_add(struct fc_catalogue *catalogue, const char *place,
                                     const char *record_id, struct fc_span bytes)
 {
-    struct fc_document document = {0};
-    struct fc_error error = {0};
-    struct fc_buf storage = {0};
+    struct fc_document document = {};
+    struct fc_error error = {};
+    struct fc_buf storage = {};
     struct fc_span content;
     enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
     if (err == FC_OK)
@@ -86,8 +86,9 @@ static enum fc_err add_to_batch(struct fc_batch *batch, const char *key, struct 
                                 enum fc_batch_effect effect)
 {
     struct fc_document document;
-    if (!fc_sheet_listed_document(bytes) || fc_document_identify(bytes, &document, NULL) != FC_OK)
-        return fc_batch_add_counted(batch, key, bytes, NULL, effect);
+    if (!fc_sheet_listed_document(bytes) ||
+        fc_document_identify(bytes, &document, nullptr) != FC_OK)
+        return fc_batch_add_counted(batch, key, bytes, nullptr, effect);
     const enum fc_err err = fc_batch_add_counted(
         batch, key, bytes,
         &(struct fc_document){.key = document.key, .media_type = document.media_type}, effect);
@@ -116,7 +117,7 @@ static enum fc_err publish_document(void *ctx, const char *key, struct fc_span b
     const struct fc_harvest *harvest = run->harvest;
     const struct fc_publisher *publisher = harvest->publisher;
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
-    struct fc_buf existing = {0};
+    struct fc_buf existing = {};
     fc_report_step(&publisher->reporter, ++run->done, run->listed.count);
     if (fc_harvest_keys_have(harvest->others, &key_hash)) {
         run->counts->elsewhere++;
@@ -183,7 +184,7 @@ enum fc_err fc_signed_documents_publish(const struct fc_harvest *harvest, const 
 {
     struct publish_run run = {.harvest = harvest, .counts = counts};
     const struct fc_publisher *publisher = harvest->publisher;
-    *counts = (struct fc_harvest_counts){0};
+    *counts = (struct fc_harvest_counts){};
     enum fc_err err = fc_newest_each(rdf, &run, collect_key);
     fc_harvest_keys_sort(&run.listed);
     if (err == FC_OK)

@@ -66,7 +66,7 @@ static uint32_t find_or_add_group(struct attribution *attribution, uint8_t trait
     if (known)
         return *known;
     uint32_t number = (uint32_t)(attribution->groups.len / sizeof(struct group));
-    fc_buf_append(&attribution->groups, &(struct group){0}, sizeof(struct group));
+    fc_buf_append(&attribution->groups, &(struct group){}, sizeof(struct group));
     attribution->err = attribution->groups.failed ? FC_E_NOMEM
                                                   : fc_hash_map_add(&attribution->group_numbers,
                                                                     key, &number, sizeof number);
@@ -78,7 +78,7 @@ static bool is_generic_iri(const char *iri)
 {
     static const char *const hosts[] = {
         "doi.org",  "dx.doi.org", "hdl.handle.net", "n2t.net",        "urn:doi",        "urn:nbn",
-        "urn:uuid", "urn:fedcat", "urn:ckan",       "urn:x-iso19115", "urn:ogc-record", NULL};
+        "urn:uuid", "urn:fedcat", "urn:ckan",       "urn:x-iso19115", "urn:ogc-record", nullptr};
     return !iri[0] || fc_ascii_is_one_of(fc_harvest_host_of(iri), hosts) ||
            fc_ascii_begins(fc_span_str(iri), "doi:");
 }
@@ -127,7 +127,7 @@ static void find_entry_groups(struct attribution *attribution, const struct fc_r
 
 static void count_present(struct attribution *attribution, fc_rdf_id entry)
 {
-    uint32_t groups[TRAITS] = {0};
+    uint32_t groups[TRAITS] = {};
     find_entry_groups(attribution, attribution->catalogue, entry, groups);
     attribution->entries++;
     /* The catalogue does not know feed versions, so VERSION is left to count_version. */
@@ -199,7 +199,7 @@ static enum fc_err count_all(struct attribution *attribution, const struct fc_pu
     for (size_t i = 0; i < attribution->gone->count && err == FC_OK; i++) {
         const struct fc_hash hash = fc_key_hash(fc_span_str(attribution->gone->list[i]));
         attribution->missing_entries[i].owned_by_source =
-            fc_feed_sources_owner(&sources, &hash) != NULL;
+            fc_feed_sources_owner(&sources, &hash) != nullptr;
         err = fc_harvest_keys_add(&attribution->hashes, &hash);
     }
     fc_feed_sources_finish(&sources);
@@ -289,9 +289,9 @@ enum fc_err fc_attribution_divide(const struct fc_publisher *publisher,
                                   struct fc_harvest_names *kept)
 {
     struct attribution attribution = {.catalogue = catalogue, .gone = gone};
-    struct fc_harvest_names attributed_keys = {0};
+    struct fc_harvest_names attributed_keys = {};
     attribution.missing_entries = calloc(gone->count, sizeof *attribution.missing_entries);
-    fc_buf_append(&attribution.groups, &(struct group){0}, sizeof(struct group)); /* number 0 */
+    fc_buf_append(&attribution.groups, &(struct group){}, sizeof(struct group)); /* number 0 */
     enum fc_err err = FC_E_NOMEM;
     if (attribution.missing_entries && !attribution.groups.failed)
         err = fc_rdf_create(&attribution.document);

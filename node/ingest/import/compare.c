@@ -92,7 +92,7 @@ static enum fc_err retry_lookup(struct fc_feed_comparison *compare, struct item 
     const struct fc_publisher *publisher = compare->plan.publisher;
     struct fc_hash key_hash =
         fc_key_hash(fc_span_str((const char *)compare->texts.data + item->key));
-    struct fc_buf content = {0};
+    struct fc_buf content = {};
     if (item->lookup_err == FC_OK || item->lookup_err == FC_E_MISSING ||
         item->lookup_err == FC_E_WITHHELD)
         return FC_OK;
@@ -133,7 +133,7 @@ enum fc_err fc_compare_flush(struct fc_feed_comparison *compare)
             .published = fc_buf_span(&item->published),
         };
         if (err == FC_OK) {
-            item->attachment = NULL;
+            item->attachment = nullptr;
             err = compare->plan.each(compare->plan.ctx, &compared);
         }
     }

@@ -36,7 +36,7 @@ uint64_t fc_harvest_preview_deletion(struct fc_publisher *publisher,
 {
     fc_orphaned_sizes_warn(publisher, keys->list, keys->count);
     for (size_t i = 0; i < keys->count; i++)
-        fc_label_warnings_preview(publisher, keys->list[i], (struct fc_span){0});
+        fc_label_warnings_preview(publisher, keys->list[i], (struct fc_span){});
     return keys->count;
 }
 

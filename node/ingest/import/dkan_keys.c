@@ -74,7 +74,7 @@ static enum fc_err feed_has_record(struct matcher *matcher, const char *key, fc_
              fc_harvest_keys_have(owners->own_restricted, &key_hash);
     if (*found || fc_harvest_keys_have(owners->others, &key_hash))
         return FC_OK;
-    struct fc_buf document = {0};
+    struct fc_buf document = {};
     fc_rdf_id entry;
     enum fc_err err = fc_held_content_anywhere(matcher->publisher, &key_hash, &document);
     if (err == FC_OK)
@@ -95,7 +95,7 @@ static enum fc_err choose_name(struct matcher *matcher, struct fc_catalogue *cat
 {
     const struct fc_rdf_term term = fc_rdf_term(catalogue->rdf, record);
     const struct fc_span prefix = fc_span_str(catalogue->dkan_prefix);
-    char *key = NULL;
+    char *key = nullptr;
     bool keeps = false;
     if (term.kind != FC_RDF_IRI || !fc_span_begins(term.text, prefix))
         return FC_OK;
@@ -113,7 +113,7 @@ enum fc_err fc_dkan_keys_keep(const struct fc_publisher *publisher,
 {
     if (!catalogue->dkan_prefix[0])
         return FC_OK;
-    struct matcher matcher = {publisher, owners, catalogue->rdf, NULL};
+    struct matcher matcher = {publisher, owners, catalogue->rdf, nullptr};
     const uint32_t terms = fc_rdf_term_count(catalogue->rdf);
     fc_rdf_id *names = malloc(((size_t)terms + 1) * sizeof *names);
     enum fc_err err = names ? fc_rdf_create(&matcher.entry) : FC_E_NOMEM;

@@ -28,7 +28,7 @@ struct row {
     uint64_t work;                /* the cost of building the document */
 };
 
-_Static_assert(sizeof(struct row) == 48, "a row has no padding");
+static_assert(sizeof(struct row) == 48, "a row has no padding");
 
 struct rows {
     struct row *list;
@@ -78,7 +78,7 @@ static void sort_rows(struct rows *rows)
 static struct row *find_row(const struct rows *rows, const struct fc_hash *key_hash)
 {
     const struct row wanted = {.key = shorten(key_hash)};
-    return rows->count ? bsearch(&wanted, rows->list, rows->count, sizeof wanted, by_key) : NULL;
+    return rows->count ? bsearch(&wanted, rows->list, rows->count, sizeof wanted, by_key) : nullptr;
 }
 
 /* -- the file ---------------------------------------------------------------------------------- */
@@ -103,7 +103,7 @@ enum fc_err fc_harvest_memory_open(const struct fc_home *home, const struct fc_h
         err = fc_spill_text_load(&cache->stored, cache->path);
     if (err == FC_E_NOMEM) {
         fc_harvest_memory_close(cache);
-        *out = NULL;
+        *out = nullptr;
         return err;
     }
 
@@ -286,7 +286,7 @@ uint64_t fc_harvest_memory_digest(const struct fc_publisher *publisher,
                                   const struct fc_harvest_keys *keys,
                                   const struct fc_harvest_keys *others)
 {
-    struct fc_harvest_memory *cache = NULL;
+    struct fc_harvest_memory *cache = nullptr;
     struct fc_hasher hasher;
     bool known =
         keys->count > 0 &&

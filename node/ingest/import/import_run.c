@@ -110,7 +110,7 @@ static void *read_ahead(void *ctx, const char *iri, struct fc_span document,
     struct fc_hash key_hash = fc_key_hash(fc_span_str(iri));
     struct prepared *prepared = calloc(1, sizeof *prepared);
     if (!prepared)
-        return NULL;
+        return nullptr;
     prepared->source = *source;
     /* Without a cache, the feed was not fully scanned, so it is unknown whether the key is new. */
     if (run->memory && !fc_harvest_keys_have(&run->there, &key_hash))
@@ -306,7 +306,7 @@ static enum fc_err on_prepared_document(void *ctx, const char *iri, struct fc_sp
 /* Receives a document that has no attachment from read_ahead, such as a part. */
 static enum fc_err on_document(void *ctx, const char *iri, struct fc_span document)
 {
-    return on_prepared_document(ctx, iri, document, NULL);
+    return on_prepared_document(ctx, iri, document, nullptr);
 }
 
 static bool is_cached(void *ctx, const char *iri, struct fc_dcat_source *source)
@@ -321,7 +321,7 @@ static enum fc_err on_cached_document(void *ctx, const char *iri)
     struct fc_harvesting *run = ctx;
     if (!begin_entry(run, iri))
         return run->err;
-    return keep_unchanged(run, iri, NULL);
+    return keep_unchanged(run, iri, nullptr);
 }
 
 static void report_undescribed(void *ctx, const char *iri)
@@ -352,19 +352,19 @@ enum fc_err fc_harvesting_put(struct fc_harvesting *run)
                                      .ctx = run,
                                      .send = send_delta,
                                      .fault = on_rejected};
-    const bool restricted = run->harvest->publisher->audience.group != NULL;
+    const bool restricted = run->harvest->publisher->audience.group != nullptr;
     const struct fc_dcat_split split = {.ctx = run,
                                         .each = on_document,
                                         .fault = report_in_order,
                                         .ahead = read_ahead,
                                         .each_with = on_prepared_document,
                                         .forget = free_prepared,
-                                        .is_known = restricted ? NULL : is_cached,
+                                        .is_known = restricted ? nullptr : is_cached,
                                         .each_known = on_cached_document,
                                         .bytes_max =
                                             restricted ? FC_RESTRICTED_DOCUMENT_BYTES_MAX : 0};
     const struct fc_compare_plan plan = {.publisher = run->harvest->publisher,
-                                         .feed_keys = run->harvest->part ? NULL : &run->there,
+                                         .feed_keys = run->harvest->part ? nullptr : &run->there,
                                          .ctx = run,
                                          .before_lookup = await_sent,
                                          .each = on_compared,

@@ -154,7 +154,7 @@ struct listing {
 static enum fc_err list_entry(void *ctx, const struct fc_message_entry *entry)
 {
     const struct listing *listing = ctx;
-    struct fc_buf document = {0};
+    struct fc_buf document = {};
     if (!fc_span_begins(entry->entry.key, fc_span_str(listing->prefix)))
         return FC_OK;
     char *key = (char *)fc_span_dup(entry->entry.key);
@@ -224,7 +224,7 @@ static enum fc_err collect_gone(void *ctx, const struct fc_message_entry *entry)
     struct run *run = ctx;
     const struct fc_span key = entry->entry.key;
     const bool newer = run->exported && entry->entry.version > run->exported;
-    struct fc_buf document = {0};
+    struct fc_buf document = {};
     char text[FC_KEY_BYTES_MAX + 1];
     if (fc_harvest_keys_have(&run->in_files, &entry->entry.key_hash) ||
         (run->plan->prefix && !fc_span_begins(key, fc_span_str(run->plan->prefix))))
@@ -319,7 +319,7 @@ static enum fc_err put_for_audience(struct run *run, const struct fc_sheet_offer
     if (offer->change != FC_SHEET_UNCHANGED)
         return put_offer(run, offer, moves);
 
-    struct fc_buf document = {0};
+    struct fc_buf document = {};
     struct fc_sheet_offer moved = *offer;
     enum fc_err err = get_current(run, offer->key, &document);
     moved.change = FC_SHEET_CHANGED;
@@ -494,7 +494,7 @@ enum fc_err fc_sheet_import(const struct fc_sheet_import *import, struct fc_shee
      * unreadable, or a restricted offer for another audience. The call tests whether the feed has
      * such an offer. */
     if (import->strict || import->plan->limited || import->count > 1 ||
-        fc_held_for_others(import->plan->publisher, stop_at_first, NULL) != FC_OK)
+        fc_held_for_others(import->plan->publisher, stop_at_first, nullptr) != FC_OK)
         check_files(import, result);
     enum fc_err err = result->end == FC_SHEET_READ ? import_files(import, result) : FC_E_DENIED;
     fc_resident_budget_stop();

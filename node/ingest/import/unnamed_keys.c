@@ -88,7 +88,7 @@ enum fc_err fc_imported_read(struct fc_rdf *document, const char *key, enum fc_e
     if (err == FC_OK && !done) {
         err = fc_rdf_empty(document);
         if (err == FC_OK)
-            err = fc_rdf_read(document, FC_RDF_JSON_LD, content, NULL, NULL, &error);
+            err = fc_rdf_read(document, FC_RDF_JSON_LD, content, nullptr, nullptr, &error);
         if (err == FC_E_FORMAT || err == FC_E_BOUND)
             err = fc_rdf_empty(document);
     }
@@ -224,7 +224,7 @@ enum fc_err fc_unnamed_keys_keep(const struct fc_harvest *harvest, struct fc_cat
 
 static enum fc_err read_restricted(struct matcher *matcher)
 {
-    struct fc_buf content = {0};
+    struct fc_buf content = {};
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < matcher->key_count && err == FC_OK; i++) {
         fc_buf_clear(&content);

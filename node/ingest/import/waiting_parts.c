@@ -13,12 +13,12 @@ struct header {
 static enum fc_err look_up_dataset(struct fc_waiting_parts *waiting,
                                    const struct fc_publisher *publisher)
 {
-    struct fc_buf published = {0};
+    struct fc_buf published = {};
     struct fc_document document;
     enum fc_err err = fc_held_content(publisher, &waiting->dataset, &published);
     waiting->may_be_held = false;
-    if (err == FC_OK && fc_document_index_cached(NULL, fc_buf_span(&published), NULL, &document,
-                                                 NULL, NULL) == FC_OK) {
+    if (err == FC_OK && fc_document_index_cached(nullptr, fc_buf_span(&published), nullptr,
+                                                 &document, nullptr, nullptr) == FC_OK) {
         waiting->may_be_held = document.about.has_cost;
         fc_document_finish(&document);
     }
@@ -69,5 +69,5 @@ enum fc_err fc_waiting_parts_release(struct fc_waiting_parts *waiting, void *ctx
 void fc_waiting_parts_drop(struct fc_waiting_parts *waiting)
 {
     fc_buf_finish(&waiting->parts);
-    waiting->parts = (struct fc_buf){0};
+    waiting->parts = (struct fc_buf){};
 }

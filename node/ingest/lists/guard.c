@@ -59,14 +59,14 @@ static enum verdict compare(const struct fc_price_list *list, const struct fc_do
 static enum fc_err judge(const struct fc_list_guard *guard, const struct fc_hash *key_hash,
                          struct fc_span document, enum verdict *verdict)
 {
-    struct fc_buf content = {0};
-    struct fc_document old = {0}, fresh = {0};
+    struct fc_buf content = {};
+    struct fc_document old = {}, fresh = {};
     enum fc_err err = fc_held_content_anywhere(guard->publisher, key_hash, &content);
     *verdict = SAME_LIST;
     if (err == FC_OK && !fc_span_eq(fc_buf_span(&content), document)) {
         *verdict = OTHER_LIST;
-        if (fc_document_read(fc_buf_span(&content), &old, NULL) == FC_OK &&
-            fc_document_read(document, &fresh, NULL) == FC_OK)
+        if (fc_document_read(fc_buf_span(&content), &old, nullptr) == FC_OK &&
+            fc_document_read(document, &fresh, nullptr) == FC_OK)
             *verdict =
                 compare(guard->list, &old, &fresh, fc_sheet_listed_document(fc_buf_span(&content)));
     }

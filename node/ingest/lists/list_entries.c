@@ -27,7 +27,7 @@ static enum fc_err send_entry(struct sending *sending, char *key, const struct f
                                            .ctx = sending,
                                            .fault = warn_refused};
     char media_type[] = FC_LIST_MEDIA_TYPE;
-    struct fc_batch *batch = NULL;
+    struct fc_batch *batch = nullptr;
     enum fc_err err = content->failed ? FC_E_NOMEM : fc_batch_create(&config, &batch);
     if (err == FC_OK)
         err = fc_batch_add_read(batch, key, fc_buf_span(content),
@@ -49,7 +49,7 @@ enum fc_err fc_list_entry_publish(struct fc_publisher *publisher, const char *ur
     char key[FC_LIST_KEY_BYTES];
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(fc_list_key(url, key)));
     struct fc_list_entry old, entry = {.check = check};
-    struct fc_buf content = {0};
+    struct fc_buf content = {};
     enum fc_err err = fc_held_content(publisher, &key_hash, &content);
     const bool exists = fc_list_entry_read(fc_buf_span(&content), &old);
     fc_buf_finish(&content);
@@ -79,7 +79,7 @@ enum fc_err fc_rates_publish(struct fc_publisher *publisher, const struct fc_pri
     struct fc_list_entry entry = {.check = {fc_price_list_checked_ms(list, fc_clock_wall_ms()),
                                             list->settings.max_age_days, is_import}};
     struct sending sending = {publisher};
-    struct fc_buf old = {0}, content = {0};
+    struct fc_buf old = {}, content = {};
     set_url(&entry, list->settings.url ? list->settings.url : FC_RATES_URL);
     fc_rates_entry_write(&entry, &list->rates, &content);
     publisher->audience = (struct fc_audience){.is_public = true};

@@ -27,7 +27,7 @@ enum fc_err fc_list_convert_saved(struct fc_price_list *list, bool audience_stat
     if (list->settings.mapping)
         err = fc_mapped_list_read(list, true, &sink, error);
     else
-        err = fc_listed_offers_read(list, NULL, &sink, error);
+        err = fc_listed_offers_read(list, nullptr, &sink, error);
     fc_rdf_sort(documents);
     return err;
 }
@@ -47,7 +47,7 @@ static bool is_of_list(const struct search *search, const char *key, struct fc_s
 {
     const char *service = search->list->settings.service;
     struct fc_document document;
-    if (fc_document_read(content, &document, NULL) != FC_OK)
+    if (fc_document_read(content, &document, nullptr) != FC_OK)
         return false;
     const struct fc_description *about = &document.about;
     const bool is_size =
@@ -67,7 +67,7 @@ static enum fc_err check_entry(void *ctx, const struct fc_message_entry *entry)
 {
     struct search *search = ctx;
     char key[FC_KEY_BYTES_MAX + 1];
-    struct fc_buf content = {0};
+    struct fc_buf content = {};
     if (!fc_span_begins(entry->entry.key, fc_span_str(search->list->prefix)))
         return FC_OK;
     (void)snprintf(key, sizeof key, "%.*s", (int)entry->entry.key.len,
@@ -91,7 +91,7 @@ static enum fc_err find_gone(const struct fc_harvest *plan, const struct fc_pric
     struct search search = {plan->publisher,
                             list,
                             documents,
-                            list->settings.url ? fc_list_key(list->settings.url, key) : NULL,
+                            list->settings.url ? fc_list_key(list->settings.url, key) : nullptr,
                             0,
                             plan->deleted};
     enum fc_err err = FC_OK;
@@ -134,7 +134,7 @@ static enum fc_err preview_offers(struct fc_publisher *publisher, const struct f
 static enum fc_err publish(const struct fc_harvest *plan, const struct fc_price_list *list,
                            const struct fc_rdf *documents, struct fc_harvest_counts *counts)
 {
-    struct fc_harvest_keys none = {0}, absent = {0};
+    struct fc_harvest_keys none = {}, absent = {};
     struct fc_harvest harvest = *plan;
     harvest.mine = &none;
     harvest.absent = &absent;

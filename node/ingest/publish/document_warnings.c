@@ -81,7 +81,7 @@ static struct fc_hash digest_of(const char *iri)
 
 static bool is_linked(const struct fc_document_warnings *warnings, const struct fc_hash *digest)
 {
-    return fc_hash_map_get(&warnings->links, fc_span(digest->b, DIGEST_BYTES)) != NULL;
+    return fc_hash_map_get(&warnings->links, fc_span(digest->b, DIGEST_BYTES)) != nullptr;
 }
 
 /* If memory runs out, the only harm is a needless warning. */
@@ -90,7 +90,7 @@ static void add_links(struct fc_document_warnings *warnings, struct fc_desc_stri
     for (uint32_t i = 0; i < links.count; i++) {
         const struct fc_hash digest = digest_of(links.items[i]);
         if (!is_linked(warnings, &digest) &&
-            fc_hash_map_add(&warnings->links, fc_span(digest.b, DIGEST_BYTES), NULL, 0) != FC_OK)
+            fc_hash_map_add(&warnings->links, fc_span(digest.b, DIGEST_BYTES), nullptr, 0) != FC_OK)
             return;
     }
 }
@@ -104,7 +104,7 @@ static bool defer_warning(struct fc_document_warnings *warnings, const char *pla
         return false;
     struct fc_deferred_warning *deferred = &warnings->deferred[warnings->deferred_count++];
     deferred->key = digest_of(document->key);
-    deferred->subject = digest_of(document->about.node ? document->about.node->id : NULL);
+    deferred->subject = digest_of(document->about.node ? document->about.node->id : nullptr);
     deferred->document = warnings->documents;
     copy_as_one_line(deferred->place, place);
     copy_as_one_line(deferred->text, text);
@@ -141,7 +141,7 @@ static enum fc_err add_links_of_entry(void *warnings, size_t index, enum fc_err 
 {
     struct fc_document document;
     (void)index;
-    if (code == FC_OK && fc_document_check(NULL, content, &document, NULL) == FC_OK) {
+    if (code == FC_OK && fc_document_check(nullptr, content, &document, nullptr) == FC_OK) {
         add_links(warnings, document.about.links);
         fc_document_finish(&document);
     }
@@ -152,7 +152,7 @@ static enum fc_err add_links_of_entry(void *warnings, size_t index, enum fc_err 
 static void add_links_in_feed(struct fc_document_warnings *warnings,
                               const struct fc_publisher *publisher)
 {
-    struct fc_buf key_hashes = {0};
+    struct fc_buf key_hashes = {};
     if (fc_held_entries(publisher, collect_key, &key_hashes) == FC_OK && key_hashes.len > 0) {
         const struct fc_client_wanted wanted = {
             &publisher->participant, (const struct fc_hash *)(const void *)key_hashes.data,

@@ -79,9 +79,9 @@ enum fc_err fc_held_content(const struct fc_publisher *publisher, const struct f
 
 bool fc_held_is_restricted(const struct fc_publisher *publisher, const struct fc_hash *key_hash)
 {
-    struct fc_buf document = {0};
+    struct fc_buf document = {};
     enum fc_err err = fc_client_own_offer(publisher->client, &publisher->participant, key_hash,
-                                          copy_document, &(struct lookup){NULL, &document});
+                                          copy_document, &(struct lookup){nullptr, &document});
     fc_buf_finish(&document);
     return err == FC_OK;
 }
@@ -89,7 +89,7 @@ bool fc_held_is_restricted(const struct fc_publisher *publisher, const struct fc
 enum fc_err fc_held_content_anywhere(const struct fc_publisher *publisher,
                                      const struct fc_hash *key_hash, struct fc_buf *out)
 {
-    struct lookup lookup = {NULL, out};
+    struct lookup lookup = {nullptr, out};
     const struct fc_hash *participant = &publisher->participant;
     enum fc_err err = fc_client_content(publisher->client, participant, key_hash, out);
     if (err != FC_E_MISSING)
@@ -102,7 +102,7 @@ enum fc_err fc_held_contents(const struct fc_publisher *publisher,
 {
     if (!publisher->audience.group)
         return fc_client_contents(publisher->client, wanted);
-    struct fc_buf content = {0};
+    struct fc_buf content = {};
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < wanted->count && err == FC_OK; i++) {
         fc_buf_clear(&content);

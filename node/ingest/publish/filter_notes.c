@@ -28,7 +28,7 @@ static void report_unread(const struct fc_reporter *reporter, const char *key,
 static void report_offer(const struct fc_reporter *reporter, const char *key,
                          const struct fc_description *about, bool lists_all)
 {
-    struct fc_buf filters = {0};
+    struct fc_buf filters = {};
     /* The node adds the linked entries later, so only it can tell. */
     if (about->unresolved.count > 0) {
         fc_report_note(reporter,
@@ -75,7 +75,7 @@ struct service {
 
 static struct fc_span keep(struct fc_filter_notes *notes, const struct fc_buf *bytes)
 {
-    const char *copy = bytes->len > 0 ? fc_arena_copy(&notes->arena, fc_buf_span(bytes)) : NULL;
+    const char *copy = bytes->len > 0 ? fc_arena_copy(&notes->arena, fc_buf_span(bytes)) : nullptr;
     return fc_span(copy, copy && !bytes->failed ? bytes->len : 0);
 }
 
@@ -85,8 +85,8 @@ static const struct service *add_service(struct fc_filter_notes *notes,
                                          const struct fc_document *document)
 {
     const struct fc_span key = fc_span(key_hash->b, sizeof key_hash->b);
-    struct fc_buf statements = {0}, claims = {0};
-    struct service service = {0};
+    struct fc_buf statements = {}, claims = {};
+    struct service service = {};
     if (document && document->about.unresolved.count == 0 &&
         fc_inheritance_pack(document, &statements) == FC_OK) {
         fc_service_claims(&document->about, &claims);
@@ -98,7 +98,7 @@ static const struct service *add_service(struct fc_filter_notes *notes,
     if (known)
         *known = service;
     else if (fc_hash_map_add(&notes->services, key, &service, sizeof service) != FC_OK)
-        return NULL;
+        return nullptr;
     return fc_hash_map_get(&notes->services, key);
 }
 
@@ -107,14 +107,14 @@ static const struct service *find_service(struct fc_filter_notes *notes, const c
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
     const struct service *service =
         fc_hash_map_get(&notes->services, fc_span(key_hash.b, sizeof key_hash.b));
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     struct fc_document document;
     if (service || !notes->read_entry)
         return service;
-    const bool exists =
-        notes->read_entry(notes->ctx, &key_hash, &bytes) == FC_OK &&
-        fc_document_index_cached(NULL, fc_buf_span(&bytes), NULL, &document, NULL, NULL) == FC_OK;
-    service = add_service(notes, &key_hash, exists ? &document : NULL);
+    const bool exists = notes->read_entry(notes->ctx, &key_hash, &bytes) == FC_OK &&
+                        fc_document_index_cached(nullptr, fc_buf_span(&bytes), nullptr, &document,
+                                                 nullptr, nullptr) == FC_OK;
+    service = add_service(notes, &key_hash, exists ? &document : nullptr);
     if (exists)
         fc_document_finish(&document);
     fc_buf_finish(&bytes);
@@ -123,7 +123,7 @@ static const struct service *find_service(struct fc_filter_notes *notes, const c
 
 static bool find_link(void *ctx, const char *iri, bool is_service, struct fc_linked_entry *out)
 {
-    const struct service *service = is_service ? find_service(ctx, iri) : NULL;
+    const struct service *service = is_service ? find_service(ctx, iri) : nullptr;
     if (!service || service->statements.len == 0)
         return false;
     *out = (struct fc_linked_entry){
@@ -157,8 +157,8 @@ void fc_filter_notes_add_document(struct fc_filter_notes *notes, const struct fc
         return;
     if (!notes->description_cache)
         notes->description_cache = calloc(1, sizeof *notes->description_cache);
-    if (fc_document_index_cached(notes->description_cache, bytes, &extras, &document, NULL, NULL) !=
-        FC_OK)
+    if (fc_document_index_cached(notes->description_cache, bytes, &extras, &document, nullptr,
+                                 nullptr) != FC_OK)
         return;
     if (document.key)
         fc_filter_notes_add(notes, reporter, document.key, &document.about);
@@ -182,5 +182,5 @@ void fc_filter_notes_close(struct fc_filter_notes *notes, const struct fc_report
     fc_hash_map_finish(&notes->services);
     fc_arena_finish(&notes->arena);
     free(notes->description_cache);
-    notes->description_cache = NULL;
+    notes->description_cache = nullptr;
 }

@@ -30,7 +30,7 @@ struct fc_label_warnings {
 static void request_forecast(struct fc_publisher *publisher)
 {
     struct fc_label_warnings *warnings = publisher->labels;
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     struct fc_unpack in;
     fc_pack_array(&arguments, 2);
     fc_message_put_hash(&arguments, &publisher->participant);
@@ -133,9 +133,9 @@ void fc_label_warnings_preview(struct fc_publisher *publisher, const char *key,
 static bool is_labelled_again(struct fc_publisher *publisher, const struct fc_label_loss *loss)
 {
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(loss->offer));
-    struct fc_offer_extras extras = {0};
-    struct fc_arena arena = {0};
-    struct fc_attestations attestations = {0};
+    struct fc_offer_extras extras = {};
+    struct fc_arena arena = {};
+    struct fc_attestations attestations = {};
     bool found = false;
     enum fc_err err =
         fc_client_extras(publisher->client, &publisher->participant, &key_hash, &extras);
@@ -205,5 +205,5 @@ void fc_label_warnings_report(struct fc_publisher *publisher)
     fc_buf_finish(&warnings->changes);
     fc_buf_finish(&warnings->forecast);
     free(warnings);
-    publisher->labels = NULL;
+    publisher->labels = nullptr;
 }

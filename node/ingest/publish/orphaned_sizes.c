@@ -31,10 +31,10 @@ static bool may_contain(struct fc_span content, const char *word)
 static void add_if_service(struct search *search, const char *key, size_t index)
 {
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
-    struct fc_buf content = {0};
+    struct fc_buf content = {};
     struct fc_document document;
     if (fc_held_content_anywhere(search->publisher, &key_hash, &content) == FC_OK &&
-        fc_document_read(fc_buf_span(&content), &document, NULL) == FC_OK) {
+        fc_document_read(fc_buf_span(&content), &document, nullptr) == FC_OK) {
         const bool is_service = strcmp(document.kind, "service") == 0 && !document.about.variant_of;
         if (is_service)
             add_key(&search->services, key, index);
@@ -53,7 +53,7 @@ static enum fc_err count_size(void *ctx, const struct fc_message_entry *entry, e
     struct fc_document document;
     if (held != FC_OK || !may_contain(content, "isVariantOf") ||
         fc_hash_map_get(&search->deleted, fc_span(key_hash->b, sizeof key_hash->b)) ||
-        fc_document_read(content, &document, NULL) != FC_OK)
+        fc_document_read(content, &document, nullptr) != FC_OK)
         return FC_OK;
     if (document.about.variant_of) {
         const struct fc_hash hash = fc_key_hash(fc_span_str(document.about.variant_of));
@@ -68,7 +68,7 @@ static enum fc_err count_size(void *ctx, const struct fc_message_entry *entry, e
 static enum fc_err count_restricted_size(void *ctx, const struct fc_message_entry *entry)
 {
     const struct search *search = ctx;
-    struct fc_buf content = {0};
+    struct fc_buf content = {};
     const enum fc_err held =
         fc_held_content_anywhere(search->publisher, &entry->entry.key_hash, &content);
     const enum fc_err err = count_size(ctx, entry, held, fc_buf_span(&content));

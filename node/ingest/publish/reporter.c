@@ -15,9 +15,9 @@ __attribute__((format(printf, 3, 0))) static void report_text(const struct fc_re
                                                               enum fc_report_kind kind,
                                                               const char *format, va_list args)
 {
-    char *text = NULL;
+    char *text = nullptr;
     if (vasprintf(&text, format, args) < 0)
-        text = NULL;
+        text = nullptr;
     fc_report(reporter,
               (struct fc_report_event){.kind = kind, .text = text ? text : "out of memory"});
     free(text);

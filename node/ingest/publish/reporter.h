@@ -3,7 +3,6 @@
 #ifndef FC_NODE_INGEST_PUBLISH_REPORTER_H
 #define FC_NODE_INGEST_PUBLISH_REPORTER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* The comments name the members of the event that each kind uses. */

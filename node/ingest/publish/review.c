@@ -50,10 +50,10 @@ enum fc_err fc_review_offer(struct fc_publisher *publisher, const struct fc_revi
                             struct fc_error *reason)
 {
     struct fc_price_change change;
-    struct fc_buf dropped = {0};
+    struct fc_buf dropped = {};
     const bool shows_details = offer->dry_run && publisher->reporter.wants_notes;
     enum fc_err err = fc_price_change_find(offer->before, offer->after, fc_clock_wall_ms(), &change,
-                                           shows_details ? &dropped : NULL);
+                                           shows_details ? &dropped : nullptr);
     if (err == FC_OK && is_held(&publisher->review, offer, &change))
         err = hold(&publisher->review, &change, reason);
     if (err == FC_OK)

@@ -64,8 +64,8 @@ void fc_sent_labels_add(struct fc_sent_labels *sent, const struct fc_hash *key_h
 static uint32_t report_offer(struct fc_sent_labels *sent, struct fc_publisher *publisher,
                              const struct listed_offer *listed)
 {
-    struct fc_offer_extras extras = {0};
-    struct fc_attestations attestations = {0};
+    struct fc_offer_extras extras = {};
+    struct fc_attestations attestations = {};
     uint32_t found = 0;
     fc_arena_clear(&sent->arena);
     enum fc_err err =

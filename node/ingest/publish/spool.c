@@ -76,10 +76,10 @@ static struct block *find_or_add_block(struct fc_spool *spool, size_t len)
     if (len > block.cap)
         block.cap = len;
     if (!fc_list_room(spool->blocks, spool->block_count, spool->block_cap))
-        return NULL;
+        return nullptr;
     block.bytes = fc_spill_alloc(block.cap);
     if (!block.bytes)
-        return NULL;
+        return nullptr;
     spool->blocks[spool->block_count] = block;
     return &spool->blocks[spool->block_count++];
 }

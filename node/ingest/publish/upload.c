@@ -55,7 +55,7 @@ enum fc_err fc_shipment_create(const struct fc_batch_config *config, struct fc_s
     if (shipment->items && shipment->ops && shipment->contents)
         return FC_OK;
     fc_shipment_destroy(shipment);
-    *out = NULL;
+    *out = nullptr;
     return FC_E_NOMEM;
 }
 
@@ -226,7 +226,7 @@ static void take_items(struct fc_shipment *shipment, struct fc_spool *spool)
     }
 
     /* More documents follow, so this delta is full. */
-    if (fc_spool_front(spool, &(struct fc_spooled){0})) {
+    if (fc_spool_front(spool, &(struct fc_spooled){})) {
         shipment->is_bulk = true;
         put_back_parts(shipment, spool);
     }

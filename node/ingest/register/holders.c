@@ -46,7 +46,7 @@ static enum fc_err add_holder(void *ctx, const struct fc_message_participant *pa
 
 enum fc_err fc_holders_load(struct fc_register_holders *holders, struct fc_client *client)
 {
-    *holders = (struct fc_register_holders){0};
+    *holders = (struct fc_register_holders){};
     return fc_client_participants(client, add_holder, holders);
 }
 
@@ -68,7 +68,7 @@ const struct fc_holder *fc_holders_find_id(const struct fc_register_holders *hol
                                            const struct fc_hash *id)
 {
     if (holders->count == 0)
-        return NULL;
+        return nullptr;
     return bsearch(id, holders->items, holders->count, sizeof *holders->items, fc_compare_hashes);
 }
 
@@ -91,12 +91,12 @@ const struct fc_holder *fc_holders_find_namesake(const struct fc_register_holder
 {
     char bytes[FOLDED_BYTES];
     const struct fc_span word = first_word(fold(fc_span_str(name), bytes));
-    const struct fc_holder *found = NULL;
+    const struct fc_holder *found = nullptr;
     for (size_t i = 0; i < holders->count; i++) {
         if (!fc_span_eq(word, first_word(fc_span_str(holders->items[i].folded_name))))
             continue;
         if (found)
-            return NULL;
+            return nullptr;
         found = &holders->items[i];
     }
     return found;

@@ -36,14 +36,14 @@ struct fc_register_run {
 static inline struct fc_register_place fc_line_place(const struct fc_line_plan *plan,
                                                      enum fc_register_column column)
 {
-    return (struct fc_register_place){plan ? plan->line : NULL, column};
+    return (struct fc_register_place){plan ? plan->line : nullptr, column};
 }
 
 static inline struct fc_line_plan *fc_line_plan_of(const struct fc_register_run *run,
                                                    const char *key)
 {
     const size_t *index = fc_hash_map_get(&run->by_key, fc_span_str(key));
-    return index ? &run->plans[*index] : NULL;
+    return index ? &run->plans[*index] : nullptr;
 }
 
 static inline bool fc_row_texts_equal(const char *a, const char *b)

@@ -55,7 +55,7 @@ static const struct fc_register_offer *find_recorded(const struct comparison *co
                                                      const struct fc_register_offer *now)
 {
     const struct recorded *all = comparison->recorded;
-    const struct fc_register_offer *found = NULL;
+    const struct fc_register_offer *found = nullptr;
     for (size_t at = fc_lower_bound(i, comparison->count, compare_offers(all[i].offer, now) < 0);
          at < comparison->count && compare_offers(all[at].offer, now) == 0; at++) {
         const struct fc_register_row *row = &all[at].own->row;
@@ -223,7 +223,7 @@ static enum fc_err compare_line(const struct comparison *comparison, struct fc_l
 
 enum fc_err fc_lines_compare(struct fc_register_run *run)
 {
-    struct fc_buf recorded = {0};
+    struct fc_buf recorded = {};
     enum fc_err err = list_recorded(run, &recorded);
     const struct comparison comparison = {run, (struct recorded *)(void *)recorded.data,
                                           recorded.len / sizeof(struct recorded)};

@@ -63,7 +63,7 @@ static const struct fc_own_row *indexed(const struct fc_register_run *run,
                                         const struct fc_hash_map *map, struct fc_row_key key)
 {
     const size_t *index = fc_hash_map_get(map, fc_span_str(key.text));
-    return index && *index < run->published.count ? &run->published.items[*index] : NULL;
+    return index && *index < run->published.count ? &run->published.items[*index] : nullptr;
 }
 
 /* `member` is the one that the line's holder names, or NULL. */
@@ -73,7 +73,7 @@ static const struct fc_own_row *find_published(const struct fc_register_run *run
                                                const struct fc_holder *member)
 {
     const struct fc_register_row *row = &line->row;
-    const struct fc_own_row *old = NULL;
+    const struct fc_own_row *old = nullptr;
     if (row->number && has_identifiers(row))
         old = fc_own_rows_find(&run->published, key_with(run, *row, &nobody).text);
     if (!old && member)
@@ -164,7 +164,7 @@ static bool begin_row(const struct fc_register_run *run, struct fc_line_plan *pl
         plan->key = key_with(run, *row, &row->holder);
         row->key = plan->key.text;
     }
-    return row->scheme != NULL;
+    return row->scheme != nullptr;
 }
 
 static enum fc_err assign_key(struct fc_register_run *run, const struct row_indexes *indexes,
@@ -172,14 +172,14 @@ static enum fc_err assign_key(struct fc_register_run *run, const struct row_inde
 {
     struct fc_line_plan *plan = &run->plans[index];
     struct fc_register_row *row = &plan->line->row;
-    const struct fc_holder *found[2] = {0};
+    const struct fc_holder *found[2] = {};
     if (!plan->line->holder)
         return FC_OK;
     const size_t count = fc_holders_find(&run->holders, plan->line->holder, found);
-    const struct fc_holder *member = count == 1 ? found[0] : NULL;
+    const struct fc_holder *member = count == 1 ? found[0] : nullptr;
     row->list = run->list;
     row->holder_name = plan->line->holder;
-    plan->old = row->scheme ? find_published(run, indexes, plan->line, member) : NULL;
+    plan->old = row->scheme ? find_published(run, indexes, plan->line, member) : nullptr;
     if (plan->old && plan->old->readable)
         continue_row(row, &plan->old->row, member);
     else if (!begin_row(run, plan, found, count))
@@ -210,7 +210,7 @@ static enum fc_err find_members(struct fc_register_run *run)
 
 enum fc_err fc_lines_assign_keys(struct fc_register_run *run)
 {
-    struct row_indexes indexes = {0};
+    struct row_indexes indexes = {};
     enum fc_err err = index_published(run, &indexes);
     for (size_t i = 0; i < run->sheet.line_count && err == FC_OK; i++)
         err = assign_key(run, &indexes, i);

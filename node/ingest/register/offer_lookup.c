@@ -27,7 +27,7 @@ static enum fc_err add_subject(const struct search *search, const struct fc_docu
     const struct fc_hash name = subject_hash(search->holder, document->subject);
     struct fc_register_offer *known = fc_hash_map_get(&lookup->subjects, span_of(&name));
     if (known) {
-        known->key = NULL;
+        known->key = nullptr;
         return FC_OK;
     }
     const struct fc_register_offer offer = {.key = fc_arena_copy(&lookup->arena, key),
@@ -42,10 +42,10 @@ static enum fc_err add_subject(const struct search *search, const struct fc_docu
 static enum fc_err read_entry(void *ctx, const struct fc_message_entry *entry,
                               enum fc_err lookup_err, struct fc_span content)
 {
-    struct fc_document document = {0};
+    struct fc_document document = {};
     if (lookup_err != FC_OK)
         return lookup_err == FC_E_MISSING || lookup_err == FC_E_WITHHELD ? FC_OK : lookup_err;
-    enum fc_err err = fc_document_read(content, &document, NULL);
+    enum fc_err err = fc_document_read(content, &document, nullptr);
     if (err == FC_OK && document.subject)
         err = add_subject(ctx, &document, entry->entry.key, content);
     fc_document_finish(&document);
@@ -56,14 +56,14 @@ static enum fc_err index_subjects_once(struct fc_offer_lookup *lookup,
                                        const struct fc_holder *holder)
 {
     struct search search = {lookup, &holder->id};
-    const struct fc_client_documents wanted = {&holder->id, NULL, &search, read_entry};
+    const struct fc_client_documents wanted = {&holder->id, nullptr, &search, read_entry};
     if (holder->entry_count > FC_REGISTER_SEARCHED_ENTRIES_MAX ||
         fc_hash_map_get(&lookup->searched, span_of(&holder->id)))
         return FC_OK;
     const enum fc_err err = fc_client_documents(lookup->client, &wanted);
     if (err != FC_OK && err != FC_E_MISSING)
         return err;
-    return fc_hash_map_add(&lookup->searched, span_of(&holder->id), NULL, 0);
+    return fc_hash_map_add(&lookup->searched, span_of(&holder->id), nullptr, 0);
 }
 
 static enum fc_err resolve_subject(struct fc_offer_lookup *lookup, const struct fc_holder *holder,
@@ -82,11 +82,11 @@ enum fc_err fc_offer_read_digests(struct fc_client *client, const struct fc_hash
                                   struct fc_register_offer *offer)
 {
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(offer->key));
-    struct fc_buf content = {0};
+    struct fc_buf content = {};
     enum fc_err err = fc_client_content(client, holder, &key_hash, &content);
     if (err == FC_OK) {
-        struct fc_document document = {0};
-        if (fc_document_read(fc_buf_span(&content), &document, NULL) == FC_OK)
+        struct fc_document document = {};
+        if (fc_document_read(fc_buf_span(&content), &document, nullptr) == FC_OK)
             offer->title_sha256 = fc_register_title_digest(document.name);
         fc_document_finish(&document);
         offer->sha256 = fc_sha256(fc_buf_span(&content));

@@ -40,7 +40,7 @@ enum fc_err fc_own_rows_load(struct fc_own_rows *rows, struct fc_client *client,
 {
     const struct fc_client_documents wanted = {participant, fc_entry_is_register_row, rows,
                                                add_row};
-    *rows = (struct fc_own_rows){0};
+    *rows = (struct fc_own_rows){};
     const enum fc_err err = fc_client_documents(client, &wanted);
     rows->count = fc_sort_unique(rows->items, rows->count, sizeof *rows->items, compare_keys);
     return err == FC_E_MISSING ? FC_OK : err; /* nothing was published yet */
@@ -56,7 +56,7 @@ const struct fc_own_row *fc_own_rows_find(const struct fc_own_rows *rows, const 
 {
     const struct fc_own_row wanted = {.row.key = key};
     if (rows->count == 0)
-        return NULL;
+        return nullptr;
     return bsearch(&wanted, rows->items, rows->count, sizeof wanted, compare_keys);
 }
 
@@ -94,7 +94,7 @@ bool fc_own_row_can_attest(const struct fc_own_row *own, uint64_t now_ms)
 enum fc_err fc_own_row_publish(struct fc_batch *batch, const struct fc_register_row *row)
 {
     char key[FC_KEY_BYTES_MAX + 1], media_type[sizeof FC_REGISTER_V2_MEDIA_TYPE];
-    struct fc_buf document = {0};
+    struct fc_buf document = {};
     (void)snprintf(key, sizeof key, "%s", row->key);
     (void)snprintf(media_type, sizeof media_type, "%s", fc_register_row_media_type(row));
     fc_register_row_write(row, &document);
@@ -168,7 +168,7 @@ enum fc_err fc_own_rows_update(struct fc_row_update *update, fc_rows_change *cha
                                            .publisher = publisher,
                                            .ctx = update->ctx,
                                            .fault = update->fault};
-    struct fc_batch *batch = NULL;
+    struct fc_batch *batch = nullptr;
     struct fc_own_rows rows;
     enum fc_err err = fc_own_rows_load(&rows, publisher->client, &publisher->participant);
     if (err == FC_OK)

@@ -9,7 +9,7 @@
 
 #include <stdlib.h>
 
-static const struct fc_register_place whole_file = {NULL, FC_REGISTER_COLUMNS};
+static const struct fc_register_place whole_file = {nullptr, FC_REGISTER_COLUMNS};
 
 /* -- whether the rows count -------------------------------------------------------------------- */
 
@@ -96,7 +96,7 @@ static bool is_absent(const struct fc_register_run *run, const struct fc_own_row
 static void decide_on_absent(struct fc_register_run *run)
 {
     const struct fc_register_import *import = run->import;
-    struct fc_harvest_counts counts = {0};
+    struct fc_harvest_counts counts = {};
     bool is_complete = import->limit && !import->has_gaps;
     for (size_t i = 0; i < run->sheet.line_count; i++)
         is_complete &= !run->sheet.lines[i].failed;
@@ -148,7 +148,7 @@ static enum fc_err publish_rows(struct fc_register_run *run)
     const struct fc_batch_config config = {
         .ops_max = publisher->ops_max, .publisher = publisher, .ctx = run, .fault = on_refused};
     const bool ends_absent = run->result->ended > 0;
-    struct fc_batch *batch = NULL;
+    struct fc_batch *batch = nullptr;
     enum fc_err err = fc_batch_create(&config, &batch);
     for (size_t i = 0; ends_absent && i < run->published.count && err == FC_OK; i++) {
         struct fc_register_row row = run->published.items[i].row;
@@ -210,7 +210,7 @@ enum fc_err fc_register_import(const struct fc_register_import *import,
     struct fc_register_run run = {
         .import = import,
         .result = out,
-        .list = import->mirror_url ? fc_list_key(import->mirror_url, list_key) : NULL,
+        .list = import->mirror_url ? fc_list_key(import->mirror_url, list_key) : nullptr,
         .lookup.client = import->publisher->client};
     enum fc_err err = fc_register_sheet_read(&run.sheet, import->bytes, &import->options);
     *out = (struct fc_register_result){.is_unreadable = err == FC_E_FORMAT || err == FC_E_BOUND};

@@ -52,14 +52,14 @@ static enum fc_err format_event(const struct fc_audit_event *event, struct fc_bu
     static const struct fc_caller nobody;
     const struct fc_caller *caller = event->caller ? event->caller : &nobody;
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_time(json, "time", event->time_ms); /* first: fc_audit_read merges by it */
     fc_json_text(json, "by", event->caller ? methods[caller->method] : "operator");
     fc_json_bool(json, "session", caller->session);
     put_hash(json, "user", &caller->id);
-    fc_json_text(json, "issuer", caller->issuer[0] ? caller->issuer : NULL);
-    fc_json_text(json, "subject", caller->subject[0] ? caller->subject : NULL);
-    fc_json_text(json, "name", caller->name[0] ? caller->name : NULL);
+    fc_json_text(json, "issuer", caller->issuer[0] ? caller->issuer : nullptr);
+    fc_json_text(json, "subject", caller->subject[0] ? caller->subject : nullptr);
+    fc_json_text(json, "name", caller->name[0] ? caller->name : nullptr);
     fc_json_text(json, "method", event->method);
     fc_json_text(json, "path", event->path);
     put_hash(json, "participant", &event->participant);
@@ -110,7 +110,7 @@ static enum fc_err append_line(const struct fc_home *home, const char *series, s
 enum fc_err fc_audit_append(const struct fc_home *home, const struct fc_audit_event *event)
 {
     static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER; /* guards the log files */
-    struct fc_buf line = {0};
+    struct fc_buf line = {};
     enum fc_err err = format_event(event, &line);
     if (err == FC_OK) {
         const bool anonymous = event->caller && event->caller->method == FC_CALLER_ANONYMOUS;

@@ -30,7 +30,7 @@ static enum fc_err describe_token_holder(const struct fc_home *home,
                                          const struct fc_token *token, struct fc_colleague *out)
 {
     struct fc_caller holder;
-    struct fc_grant *grants = NULL;
+    struct fc_grant *grants = nullptr;
     size_t count = 0;
     fc_caller_of_token(token, &holder);
     *out = (struct fc_colleague){.user = holder.id, .token = *token};
@@ -64,9 +64,9 @@ static enum fc_err describe_token_holder(const struct fc_home *home,
 enum fc_err fc_colleagues_list(const struct fc_home *home, const struct fc_hash *participant,
                                struct fc_colleague **colleagues, size_t *count)
 {
-    struct fc_token *tokens = NULL;
+    struct fc_token *tokens = nullptr;
     size_t token_count = 0;
-    *colleagues = NULL;
+    *colleagues = nullptr;
     *count = 0;
     enum fc_err err = fc_token_list(home, &tokens, &token_count);
     for (size_t i = 0; i < token_count && err == FC_OK; i++) {

@@ -29,7 +29,7 @@ static enum fc_err write_grant(const struct fc_home *home, const struct fc_hash_
                                uint64_t now_ms)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "issuer", caller->issuer);
     fc_json_text(json, "subject", caller->subject);
     fc_json_text(json, "name", caller->name);
@@ -44,7 +44,7 @@ enum fc_err fc_grant_add(const struct fc_home *home, const struct fc_caller *cal
 {
     char path[FOLDER_BYTES];
     struct fc_hash_folder folder = grant_folder(&caller->id, role, path);
-    struct fc_hash_files files = {0};
+    struct fc_hash_files files = {};
     if (fc_hash_folder_has(home, &folder, participant))
         return FC_OK;
     enum fc_err err = fc_hash_folder_list(home, &folder, &files);
@@ -102,7 +102,7 @@ static enum fc_err list_role(const struct fc_home *home, const struct fc_hash *u
 {
     char path[FOLDER_BYTES];
     struct fc_hash_folder folder = grant_folder(user, role, path);
-    struct fc_hash_files files = {0};
+    struct fc_hash_files files = {};
     enum fc_err err = fc_hash_folder_list(home, &folder, &files);
     for (size_t i = 0; err == FC_OK && i < files.count; i++) {
         if (!fc_list_room_of(*grants, *count)) {
@@ -128,7 +128,7 @@ enum fc_err fc_grant_list_for_user(const struct fc_home *home, const struct fc_h
 
 enum fc_err fc_grant_apply(const struct fc_home *home, struct fc_caller *caller)
 {
-    struct fc_grant *grants = NULL;
+    struct fc_grant *grants = nullptr;
     size_t count = 0;
     enum fc_err err = fc_grant_list_for_user(home, &caller->id, &grants, &count);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
@@ -146,8 +146,8 @@ enum fc_err fc_grant_apply(const struct fc_home *home, struct fc_caller *caller)
 enum fc_err fc_grant_list(const struct fc_home *home, struct fc_grant **grants, size_t *count)
 {
     static const struct fc_hash_folder users = {.path = "grants", .suffix = ""};
-    struct fc_hash_files files = {0};
-    *grants = NULL;
+    struct fc_hash_files files = {};
+    *grants = nullptr;
     *count = 0;
     enum fc_err err = fc_hash_folder_list(home, &users, &files);
     for (size_t i = 0; err == FC_OK && i < files.count; i++)
@@ -155,7 +155,7 @@ enum fc_err fc_grant_list(const struct fc_home *home, struct fc_grant **grants, 
     free(files.files);
     if (err != FC_OK) {
         free(*grants);
-        *grants = NULL;
+        *grants = nullptr;
         *count = 0;
     }
     return err;

@@ -26,7 +26,7 @@ const char *fc_hosting_state_name(enum fc_hosting_state state)
 static enum fc_err save_application(const struct fc_home *home, const struct fc_hosting *hosting)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "state", state_names[hosting->state]);
     fc_json_text(json, "name", hosting->name);
     fc_json_text(json, "country", hosting->country);
@@ -97,7 +97,7 @@ static bool load_application(const struct fc_home *home, const struct fc_hash *u
 static void discard_keys(const struct fc_home *home, const struct fc_hosting *hosting)
 {
     for (size_t i = 0; i < 2; i++) {
-        char *path = NULL;
+        char *path = nullptr;
         if (fc_home_key_path(home, fc_key_kind_name(key_kinds[i]), hosting->key_name, &path) ==
             FC_OK)
             fc_keyfile_discard(path);
@@ -109,7 +109,7 @@ static void discard_keys(const struct fc_home *home, const struct fc_hosting *ho
 static bool is_feed_key_missing(const struct fc_home *home, const struct fc_hosting *hosting)
 {
     struct fc_keyfile key;
-    char *path = NULL;
+    char *path = nullptr;
     bool missing = fc_home_key_path(home, "feed", hosting->key_name, &path) == FC_OK &&
                    fc_keyfile_read(path, &key) == FC_E_MISSING;
     free(path);
@@ -146,7 +146,7 @@ static enum fc_err grant_all_roles(const struct update_context *update, struct f
 static enum fc_err update_application(const struct update_context *update,
                                       struct fc_hosting *hosting)
 {
-    const struct fc_held *current = fc_ledger_charter(update->ledger, NULL);
+    const struct fc_held *current = fc_ledger_charter(update->ledger, nullptr);
     struct fc_decision_progress progress;
     struct fc_participant member;
     if (hosting->state != FC_HOSTING_WAITING || !current)
@@ -285,10 +285,10 @@ static enum fc_err write_keys(const struct fc_home *home, const struct fc_hostin
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < 2 && err == FC_OK; i++) {
         struct fc_key public_key;
-        char *path = NULL;
+        char *path = nullptr;
         err = fc_home_key_path(home, fc_key_kind_name(key_kinds[i]), hosting->key_name, &path);
         if (err == FC_OK)
-            err = fc_keyfile_create(path, key_kinds[i], seeds + i * SEED_BYTES, fc_span(NULL, 0),
+            err = fc_keyfile_create(path, key_kinds[i], seeds + i * SEED_BYTES, fc_span(nullptr, 0),
                                     &public_key);
         free(path);
     }
@@ -323,7 +323,7 @@ static enum fc_err create_application(const struct update_context *update,
     /* The hash of the first charter is the federation's id. */
     const struct fc_held *first_charter = fc_ledger_charter_version(update->ledger, 1);
     uint8_t seeds[2 * SEED_BYTES];
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     struct fc_record record;
     enum fc_err err = first_charter ? fc_entropy_fill(seeds, sizeof seeds) : FC_E_FEDERATION;
     if (err == FC_OK)
@@ -333,7 +333,7 @@ static enum fc_err create_application(const struct update_context *update,
 
     if (err == FC_OK) {
         choose_key_name(hosting);
-        hosting->subject = fc_decline_subject(&record, NULL);
+        hosting->subject = fc_decline_subject(&record, nullptr);
         hosting->state = FC_HOSTING_WAITING;
         hosting->signatures = hosting->overdue_ms = 0;
         hosting->applied_ms = hosting->changed_ms = update->now_ms;

@@ -33,7 +33,7 @@ bool fc_privacy_state_load(const struct fc_home *home, struct fc_privacy_state *
 {
     struct fc_json_value *value;
     enum fc_err err = fc_state_file_load(fc_home_path(home, file_name), FILE_BYTES, &value);
-    *out = (struct fc_privacy_state){0};
+    *out = (struct fc_privacy_state){};
     bool exists = err != FC_E_MISSING;
     if (exists && (err != FC_OK || !parse(value, out)))
         out->awaiting_sync = true;
@@ -46,7 +46,7 @@ enum fc_err fc_privacy_state_save(const struct fc_home *home, const struct fc_pr
     char epoch[2 * sizeof state->store_epoch + 1];
     struct fc_json *json = fc_json_create();
     fc_hex((const uint8_t *)&state->store_epoch, sizeof state->store_epoch, epoch);
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_uint(json, "on_serial", state->last_on.serial);
     fc_json_uint(json, "on_version", state->last_on.version);
     fc_json_hash(json, "on_record", &state->last_on.record);
@@ -94,7 +94,7 @@ const char *fc_privacy_state_text(const struct fc_privacy_state *state)
     case FC_PRIVACY_NEVER:
         return state->rule_on
                    ? "anyone can read, because http.private: false overrides the governors' rule"
-                   : NULL;
+                   : nullptr;
     case FC_PRIVACY_BY_RULE:
         break;
     }
@@ -102,7 +102,7 @@ const char *fc_privacy_state_text(const struct fc_privacy_state *state)
         return "reading needs a sign-in (the governors' rule)";
     if (state->awaiting_sync)
         return "not known until the first sync; until then reading needs a token";
-    return NULL;
+    return nullptr;
 }
 
 bool fc_privacy_state_is_private(const struct fc_privacy_state *state)
@@ -114,7 +114,7 @@ bool fc_privacy_state_is_private(const struct fc_privacy_state *state)
 const char *fc_privacy_state_push_refusal(const struct fc_privacy_state *state, bool allow_private)
 {
     if (allow_private || !fc_privacy_state_is_private(state))
-        return NULL;
+        return nullptr;
     if (state->setting == FC_PRIVACY_ALWAYS)
         return "this node is private (http.private is true)";
     return state->rule_on

@@ -24,12 +24,12 @@ enum fc_err fc_sessions_create(struct fc_sessions **out)
 {
     struct fc_sessions *sessions = calloc(1, sizeof *sessions);
     enum fc_err err = sessions ? fc_entropy_fill(&sessions->key, sizeof sessions->key) : FC_E_NOMEM;
-    *out = NULL;
+    *out = nullptr;
     if (err != FC_OK) {
         free(sessions);
         return err;
     }
-    pthread_mutex_init(&sessions->mutex, NULL);
+    pthread_mutex_init(&sessions->mutex, nullptr);
     sessions->ref_count = 1;
     *out = sessions;
     return FC_OK;
@@ -69,7 +69,7 @@ static struct slot *find_slot(struct fc_sessions *sessions, const struct fc_hash
     for (size_t i = 0; i < sessions->count; i++)
         if (fc_hash_eq(&sessions->slots[i].secret_hash, &secret_hash))
             return &sessions->slots[i];
-    return NULL;
+    return nullptr;
 }
 
 static void remove_slot(struct fc_sessions *sessions, struct slot *slot)
@@ -86,7 +86,7 @@ static struct slot *less_recent(struct slot *best, struct slot *other)
 /* Anyone may be able to register with the identity provider, so users without a role go first. */
 static void evict_if_at_limit(struct fc_sessions *sessions, const struct fc_hash *user)
 {
-    struct slot *oldest_own = NULL, *oldest_without_role = NULL, *oldest = NULL;
+    struct slot *oldest_own = nullptr, *oldest_without_role = nullptr, *oldest = nullptr;
     size_t own_count = 0;
     for (size_t i = 0; i < sessions->count; i++) {
         struct slot *slot = &sessions->slots[i];
@@ -110,7 +110,7 @@ enum fc_err fc_sessions_start(struct fc_sessions *sessions, const struct fc_web_
                               uint64_t now_ms, struct fc_hash *secret)
 {
     enum fc_err err = fc_entropy_fill(secret, sizeof *secret);
-    struct fc_web_session *copy = err == FC_OK ? malloc(sizeof *copy) : NULL;
+    struct fc_web_session *copy = err == FC_OK ? malloc(sizeof *copy) : nullptr;
     if (!copy)
         return err == FC_OK ? FC_E_NOMEM : err;
     *copy = *session;

@@ -29,7 +29,7 @@ struct fc_board *fc_board_create(void)
 {
     struct fc_board *board = calloc(1, sizeof *board);
     if (board)
-        pthread_mutex_init(&board->mutex, NULL);
+        pthread_mutex_init(&board->mutex, nullptr);
     return board;
 }
 
@@ -142,7 +142,7 @@ uint64_t fc_board_last_count(struct fc_board *board, enum fc_condition condition
 static enum fc_err copy_feeds(const struct fc_waiting_feed *list, size_t count,
                               struct fc_waiting_feeds *out)
 {
-    *out = (struct fc_waiting_feeds){0};
+    *out = (struct fc_waiting_feeds){};
     if (count == 0)
         return FC_OK;
     out->list = calloc(count, sizeof *list);

@@ -35,14 +35,14 @@ const struct fc_condition_info *fc_condition_find_by_name(const char *name)
     for (size_t i = 0; name && i < FC_CONDITION_COUNT; i++)
         if (strcmp(table[i].name, name) == 0)
             return &table[i];
-    return NULL;
+    return nullptr;
 }
 
 void fc_conditions_finish(struct fc_conditions *conditions)
 {
     for (size_t i = 0; i < FC_CONDITION_COUNT; i++)
         fc_buf_finish(&conditions->of[i].details);
-    *conditions = (struct fc_conditions){0};
+    *conditions = (struct fc_conditions){};
 }
 
 /* Returns the length of a truncated UTF-8 text without its last character, if that has several
@@ -95,7 +95,7 @@ void fc_condition_json(struct fc_json *json, const struct fc_conditions *conditi
 {
     const struct fc_condition_info *info = &table[condition];
     const struct fc_condition_cases *cases = &conditions->of[condition];
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "name", info->name);
     fc_json_text(json, "severity", fc_severity_name(info->severity));
     fc_json_text(json, "text", info->problem);
@@ -106,7 +106,7 @@ void fc_condition_json(struct fc_json *json, const struct fc_conditions *conditi
     fc_json_array(json, "details");
     const char *detail = (const char *)cases->details.data;
     for (uint32_t i = 0; i < cases->detail_count; i++, detail += strlen(detail) + 1)
-        fc_json_text(json, NULL, detail);
+        fc_json_text(json, nullptr, detail);
     fc_json_end(json);
     fc_json_end(json);
 }

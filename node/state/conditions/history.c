@@ -48,8 +48,8 @@ bool fc_condition_history_has_unsent(const struct fc_condition_history *history)
 
 void fc_condition_history_read(const struct fc_home *home, struct fc_condition_history *history)
 {
-    struct fc_json_value *file = NULL;
-    *history = (struct fc_condition_history){0};
+    struct fc_json_value *file = nullptr;
+    *history = (struct fc_condition_history){};
     if (fc_state_file_load(fc_home_path(home, file_name), FILE_BYTES, &file) != FC_OK)
         return;
     for (enum fc_condition i = 0; i < FC_CONDITION_COUNT; i++) {
@@ -65,7 +65,7 @@ enum fc_err fc_condition_history_write(const struct fc_home *home,
                                        const struct fc_condition_history *history)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     for (enum fc_condition i = 0; i < FC_CONDITION_COUNT; i++) {
         const struct fc_condition_record *record = &history->records[i];
         if (record->since_ms == 0 && record->sent_count == 0)

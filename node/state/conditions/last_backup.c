@@ -9,7 +9,7 @@ enum fc_err fc_last_backup_write(const struct fc_home *home, const char *directo
                                  uint64_t time_ms)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_uint(json, "time_ms", time_ms);
     fc_json_text(json, "directory", directory);
     fc_json_end(json);
@@ -18,7 +18,7 @@ enum fc_err fc_last_backup_write(const struct fc_home *home, const char *directo
 
 uint64_t fc_last_backup_ms(const struct fc_home *home)
 {
-    struct fc_json_value *file = NULL;
+    struct fc_json_value *file = nullptr;
     if (fc_state_file_load(fc_home_path(home, file_name), FILE_BYTES, &file) != FC_OK)
         return 0;
     const uint64_t time_ms = fc_state_file_number(file, "time_ms");

@@ -19,8 +19,8 @@ static enum fc_err read_feed(const struct fc_json_value *item, struct fc_waiting
 
 enum fc_err fc_waiting_feeds_read(const struct fc_home *home, struct fc_waiting_feeds *out)
 {
-    struct fc_json_value *file = NULL;
-    *out = (struct fc_waiting_feeds){0};
+    struct fc_json_value *file = nullptr;
+    *out = (struct fc_waiting_feeds){};
     if (!home)
         return FC_OK;
     enum fc_err err = fc_state_file_load(fc_home_path(home, file_name), FILE_BYTES, &file);
@@ -45,9 +45,9 @@ enum fc_err fc_waiting_feeds_write(const struct fc_home *home, const struct fc_w
     if (count == 0)
         return fc_home_remove(home, file_name);
     struct fc_json *json = fc_json_create();
-    fc_json_array(json, NULL);
+    fc_json_array(json, nullptr);
     for (size_t i = 0; i < count; i++) {
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_hash(json, "participant", &list[i].participant);
         fc_json_uint(json, "incarnation", fc_version_incarnation(list[i].version));
         fc_json_uint(json, "number", fc_version_seq(list[i].version));

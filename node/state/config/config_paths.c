@@ -9,7 +9,7 @@
 static void add_warning(struct fc_config *config, const char *setting, const char *path,
                         const char *problem)
 {
-    char *cwd_path = realpath(path, NULL);
+    char *cwd_path = realpath(path, nullptr);
     fc_buf_format(&config->path_warnings, "%s: %s %s %s; give an absolute path", setting, path,
                   problem, cwd_path ? cwd_path : "the one in the working directory");
     fc_buf_append(&config->path_warnings, "", 1);

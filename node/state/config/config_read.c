@@ -57,7 +57,7 @@ struct field {
  * remaining fields begin at OTHERS. */
 enum { HTTP_LISTEN, HTTP_CERTIFICATE, HTTP_KEY, OTHERS };
 
-static const char *const booleans[] = {"false", "true", NULL};
+static const char *const booleans[] = {"false", "true", nullptr};
 
 /* These macros initialise a field's kind and its place in struct fc_config. The length of a list
  * `x` is in the member `x_count`. */
@@ -178,12 +178,12 @@ static const struct field fields[] = {
 enum { FIELD_COUNT = sizeof fields / sizeof fields[0] };
 
 /* read_list collects the items of any list in an array of HTTP_CORS_MAX. */
-_Static_assert((int)FC_ENDPOINTS_MAX <= (int)HTTP_CORS_MAX, "the longest list is of origins");
-_Static_assert((int)FC_FORWARD_TO_MAX <= (int)HTTP_CORS_MAX, "read_list has room for forward_to");
-_Static_assert(THESAURI_MAX <= HTTP_CORS_MAX, "read_list has room for the thesauri");
-_Static_assert(BOOTSTRAP_PEERS_MAX <= HTTP_CORS_MAX &&
-                   (int)FC_BOOTFILE_SEEDS_MAX <= (int)HTTP_CORS_MAX,
-               "read_list has room for the bootstrap lists");
+static_assert((int)FC_ENDPOINTS_MAX <= (int)HTTP_CORS_MAX, "the longest list is of origins");
+static_assert((int)FC_FORWARD_TO_MAX <= (int)HTTP_CORS_MAX, "read_list has room for forward_to");
+static_assert(THESAURI_MAX <= HTTP_CORS_MAX, "read_list has room for the thesauri");
+static_assert(BOOTSTRAP_PEERS_MAX <= HTTP_CORS_MAX &&
+                  (int)FC_BOOTFILE_SEEDS_MAX <= (int)HTTP_CORS_MAX,
+              "read_list has room for the bootstrap lists");
 
 /* A deep copy; NULL when out of memory. */
 static char **list_copy(const char *const *list, uint32_t count)
@@ -193,7 +193,7 @@ static char **list_copy(const char *const *list, uint32_t count)
         copy[i] = strdup(list[i]);
         if (!copy[i]) {
             fc_home_names_free(copy, i);
-            return NULL;
+            return nullptr;
         }
     }
     return copy;
@@ -219,8 +219,8 @@ enum fc_err fc_config_default(struct fc_config **out)
     config->http.connections_max = 1024;
     config->http.request_seconds = 30;
 
-    config->listen = list_copy(NULL, 0);
-    config->announce = list_copy(NULL, 0);
+    config->listen = list_copy(nullptr, 0);
+    config->announce = list_copy(nullptr, 0);
     config->http.cors = list_copy(everyone, 1);
     config->http.cors_count = config->http.cors ? 1 : 0;
     config->http.proxies = list_copy(loopback, 2);
@@ -237,12 +237,12 @@ enum fc_err fc_config_default(struct fc_config **out)
             continue;
         char **text = (void *)((uint8_t *)config + fields[i].offset);
         *text = strdup(fields[i].default_text);
-        allocated = *text != NULL;
+        allocated = *text != nullptr;
     }
     if (allocated)
         return FC_OK;
     fc_config_free(config);
-    *out = NULL;
+    *out = nullptr;
     return FC_E_NOMEM;
 }
 
@@ -329,7 +329,7 @@ static bool parse_number(const char *text, bool allow_duration, uint64_t *out)
     const size_t len = hex_prefix_len + strspn(digits + hex_prefix_len, alphabet);
     const bool only_spaces_follow = digits[len + strspn(digits + len, " ")] == 0;
     if (len > hex_prefix_len && only_spaces_follow) {
-        *out = strtoumax(digits, NULL, 0);
+        *out = strtoumax(digits, nullptr, 0);
         /* A leading zero is ambiguous: 010 is 8 in YAML 1.1, and 10 in 1.2. */
         return is_hex || len == 1 || digits[0] != '0';
     }
@@ -457,7 +457,7 @@ static const char *name_in_section(const struct field *field, const char *sectio
 {
     const char *dot = strchr(field->name, '.'), *name = dot ? dot + 1 : field->name;
     size_t len = dot ? (size_t)(dot - field->name) : 0;
-    return len == strlen(section) && strncmp(field->name, section, len) == 0 ? name : NULL;
+    return len == strlen(section) && strncmp(field->name, section, len) == 0 ? name : nullptr;
 }
 
 static const struct field *find_field(const char *section, const char *key)
@@ -467,7 +467,7 @@ static const struct field *find_field(const char *section, const char *key)
         if (name && strcmp(name, key) == 0)
             return &fields[i];
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Reports the section in which the key belongs, or else the valid keys. */
@@ -591,7 +591,7 @@ enum fc_err fc_config_parse(struct fc_span text, struct fc_config **config, stru
     struct fc_yaml_node root;
     struct fc_yaml_fault syntax;
     fc_error_clear(error);
-    *config = NULL;
+    *config = nullptr;
     enum fc_err err = fc_yaml_parse_lenient(text, &root, &syntax);
     if (err == FC_E_NOMEM)
         return err;
@@ -611,7 +611,7 @@ enum fc_err fc_config_parse(struct fc_span text, struct fc_config **config, stru
     fc_yaml_finish(&root);
     if (err != FC_OK) {
         fc_config_free(*config);
-        *config = NULL;
+        *config = nullptr;
     }
     return err;
 }
@@ -619,8 +619,8 @@ enum fc_err fc_config_parse(struct fc_span text, struct fc_config **config, stru
 enum fc_err fc_config_load(const struct fc_home *home, struct fc_config **config,
                            struct fc_error *error)
 {
-    struct fc_buf text = {0};
-    *config = NULL;
+    struct fc_buf text = {};
+    *config = nullptr;
     fc_error_clear(error);
     enum fc_err err = fc_home_read(home, "fedcat.yaml", FILE_BYTES_MAX, &text);
     if (err == FC_E_MISSING)
@@ -632,7 +632,7 @@ enum fc_err fc_config_load(const struct fc_home *home, struct fc_config **config
         err = fc_config_resolve_paths(home, *config);
     if (err != FC_OK) {
         fc_config_free(*config);
-        *config = NULL;
+        *config = nullptr;
     }
     return err;
 }
@@ -670,5 +670,5 @@ const char *fc_config_next_restart_key(const struct fc_config *started,
             !is_field_equal(field, (const uint8_t *)started, (const uint8_t *)config))
             return field->name;
     }
-    return NULL;
+    return nullptr;
 }

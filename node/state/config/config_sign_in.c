@@ -69,14 +69,14 @@ static const struct fc_yaml_node *find_scalar(struct reader *reader, const struc
 {
     const struct fc_yaml_node *node = fc_yaml_find(map, key);
     if (!node)
-        return NULL;
+        return nullptr;
     if (node->kind != FC_YAML_SCALAR)
         fail(reader, node, "%s must be a single value, not a list or a map", key);
     else if (fc_yaml_is_null(node) || !node->text[0])
         fail(reader, node, "%s has no value; add one or remove the line", key);
     else if (strlen(node->text) > SIGN_IN_VALUE_BYTES_MAX)
         fail(reader, node, "%s must be at most %d bytes long", key, SIGN_IN_VALUE_BYTES_MAX);
-    return reader->err == FC_OK ? node : NULL;
+    return reader->err == FC_OK ? node : nullptr;
 }
 
 static void read_text(struct reader *reader, const struct fc_yaml_node *map, const char *key,
@@ -111,7 +111,7 @@ static void read_duration(struct reader *reader, const struct fc_yaml_node *map,
 
     /* A bare number is in seconds. FC_QUANTITY_OFFSET reads one with a unit, in milliseconds. */
     if (node->text[strspn(node->text, "0123456789")] == 0)
-        seconds = strtoull(node->text, NULL, 10);
+        seconds = strtoull(node->text, nullptr, 10);
     else if (fc_quantity_read(FC_QUANTITY_OFFSET, FC_QUANTITY_SPACED, node->text, INT64_MAX, &ms) ==
              FC_OK)
         seconds = ms % 1000 == 0 ? ms / 1000 : 0;
@@ -259,7 +259,7 @@ void fc_config_sign_in_finish(struct fc_config_sign_in *config)
     free(oidc->scopes);
     free(oidc->audience);
     free(oidc->participants_claim);
-    *config = (struct fc_config_sign_in){0};
+    *config = (struct fc_config_sign_in){};
 }
 
 bool fc_url_is_secure(const char *url)

@@ -15,20 +15,20 @@ enum { TEXT_COUNT = 7 };
 
 const char *fc_config_sparql_problem(const struct fc_config_sparql *sparql)
 {
-    if ((sparql->update != NULL) == (sparql->graph_store != NULL))
+    if ((sparql->update != nullptr) == (sparql->graph_store != nullptr))
         return "sparql needs exactly one of update and graph_store";
     if (sparql->query && !sparql->update)
         return "sparql.query is used only with sparql.update; remove it";
-    if ((sparql->user != NULL) != (sparql->password_file != NULL))
+    if ((sparql->user != nullptr) != (sparql->password_file != nullptr))
         return "sparql.user and sparql.password_file go together; set both or neither";
     if (sparql->user && sparql->token_file)
         return "sparql takes either user and password_file, or token_file";
-    return NULL;
+    return nullptr;
 }
 
 bool fc_config_sparql_normalise_prefix(const char *text, char out[FC_CONFIG_GRAPH_PREFIX_BYTES + 1])
 {
-    struct fc_buf iri_buf = {0};
+    struct fc_buf iri_buf = {};
     /* After "https://host:", a graph's name would be read as a port, so add a slash. */
     const bool ends_in_host =
         fc_url_split(fc_span_str(text)).authority.len > 0 && !*fc_url_path(text);
@@ -75,5 +75,5 @@ void fc_config_sparql_finish(struct fc_config_sparql *sparql)
     char **texts[TEXT_COUNT] = TEXTS(sparql);
     for (unsigned i = 0; i < TEXT_COUNT; i++)
         free(*texts[i]);
-    *sparql = (struct fc_config_sparql){0};
+    *sparql = (struct fc_config_sparql){};
 }

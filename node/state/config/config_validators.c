@@ -41,7 +41,7 @@ static bool is_network(const char *text)
 static bool is_origin(const char *text)
 {
     static const char scheme_chars[] = "abcdefghijklmnopqrstuvwxyz0123456789+-.";
-    static const char *const words[] = {"*", "none", "null", NULL};
+    static const char *const words[] = {"*", "none", "null", nullptr};
     if (fc_is_one_of(text, words))
         return true;
     size_t len = strspn(text, scheme_chars);
@@ -62,7 +62,7 @@ static bool is_address(const char *text)
     if (!isdigit((unsigned char)port[0]))
         return isalpha((unsigned char)port[0]);
     size_t digits = strspn(port, "0123456789");
-    return port[digits] == 0 && digits <= 5 && strtoul(port, NULL, 10) <= 65535;
+    return port[digits] == 0 && digits <= 5 && strtoul(port, nullptr, 10) <= 65535;
 }
 
 /* A hub is named by key, id or name. Endpoints belong under bootstrap.peers. */

@@ -2,8 +2,6 @@
 #ifndef FC_NODE_STATE_CONFIG_CONFIG_VALIDATORS_H
 #define FC_NODE_STATE_CONFIG_CONFIG_VALIDATORS_H
 
-#include <stdbool.h>
-
 /* The syntax that a setting's value must have. */
 struct fc_config_form {
     bool (*is_valid)(const char *text);

@@ -5,8 +5,8 @@
 
 void fc_config_apply_outbound(const struct fc_home *home)
 {
-    struct fc_config *config = NULL;
-    if (home->path && fc_config_load(home, &config, NULL) == FC_OK)
+    struct fc_config *config = nullptr;
+    if (home->path && fc_config_load(home, &config, nullptr) == FC_OK)
         fc_outbound_proxy_set(config->outbound_proxy, config->no_proxy);
     fc_config_free(config);
 }

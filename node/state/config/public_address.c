@@ -26,9 +26,9 @@ static bool is_one_of(const char *text, const char *const *words)
 
 bool fc_address_is_none(const char *text)
 {
-    static const char *const words[] = {"",      "none",    "no",       "n",     "off", "-",  "--",
-                                        "false", "null",    "nil",      "empty", "n/a", "na", "~",
-                                        "skip",  "nothing", "disabled", "unset", NULL};
+    static const char *const words[] = {"",      "none",    "no",       "n",     "off",  "-",  "--",
+                                        "false", "null",    "nil",      "empty", "n/a",  "na", "~",
+                                        "skip",  "nothing", "disabled", "unset", nullptr};
     return is_one_of(text, words);
 }
 
@@ -43,13 +43,13 @@ static bool extract_host(struct fc_span endpoint, char host[HOST_BYTES])
     char *colon = strrchr(host, ':');
     if (colon)
         *colon = 0;
-    return colon != NULL;
+    return colon != nullptr;
 }
 
 bool fc_public_address_is_placeholder(struct fc_span endpoint)
 {
-    static const char *const answers[] = {"yes",  "y",       "true",      "on", "any",
-                                          "auto", "default", "undefined", NULL};
+    static const char *const answers[] = {"yes",  "y",       "true",      "on",   "any",
+                                          "auto", "default", "undefined", nullptr};
     char host[HOST_BYTES];
     return extract_host(endpoint, host) && (fc_address_is_none(host) || is_one_of(host, answers));
 }

@@ -48,25 +48,25 @@ static const char *parse_server(const char *text, struct fc_dns_query *out)
     const char *host = text + bracket_len;
     size_t len = strcspn(host, ipv6 ? "]" : ":/");
     if (len >= sizeof out->server || !host[len])
-        return NULL;
+        return nullptr;
     memcpy(out->server, host, len);
 
     const char *rest = host + len + bracket_len;
     unsigned long port = DNS_PORT;
     if (*rest == ':') {
         size_t digits = strspn(++rest, "0123456789");
-        port = digits > 0 ? strtoul(rest, NULL, 10) : 0;
+        port = digits > 0 ? strtoul(rest, nullptr, 10) : 0;
         rest += digits;
     }
     out->port = (uint16_t)port;
     bool valid = *rest == '/' && port > 0 && port <= UINT16_MAX &&
                  inet_pton(ipv6 ? AF_INET6 : AF_INET, out->server, address) == 1;
-    return valid ? rest + 1 : NULL;
+    return valid ? rest + 1 : nullptr;
 }
 
 bool fc_seed_address_parse(const char *text, struct fc_seed_address *out)
 {
-    struct fc_dns_query query = {0};
+    struct fc_dns_query query = {};
     if (strncmp(text, "dns://", 6) == 0)
         text = parse_server(text + 6, &query);
     else if (strncmp(text, "dns:", 4) == 0)

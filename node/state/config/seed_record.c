@@ -36,7 +36,7 @@ static bool get_hex(const char *text, const char *prefix, uint8_t out[32])
 
 enum fc_err fc_seed_record_parse(const char *text, struct fc_seed_record *out)
 {
-    *out = (struct fc_seed_record){0};
+    *out = (struct fc_seed_record){};
     text += strspn(text, blanks);
     if (!fc_span_eq(fc_span(text, strcspn(text, blanks)), fc_span_str(version)))
         return FC_E_UNKNOWN;
@@ -113,7 +113,7 @@ void fc_seed_listing_read(const struct fc_dns_answer *answer, const struct fc_ha
         [FC_DNS_NO_RECORDS] = "the name has no TXT records",
         [FC_DNS_FAILED] = "the DNS server does not answer, or reports an error"};
     enum fc_dns_result result = answer ? answer->result : FC_DNS_FAILED;
-    *out = (struct fc_seed_listing){0};
+    *out = (struct fc_seed_listing){};
     if (federation)
         out->peers.federation = *federation;
     if (result != FC_DNS_FOUND) {

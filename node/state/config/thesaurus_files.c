@@ -47,7 +47,7 @@ void fc_thesaurus_files_finish(struct fc_thesaurus_files *files)
 {
     fc_home_names_free(files->paths, files->count);
     fc_thesaurus_destroy(files->thesaurus);
-    *files = (struct fc_thesaurus_files){0};
+    *files = (struct fc_thesaurus_files){};
 }
 
 /* Guesses by the file name without ".gz", or else by the text. Returns 0 if the syntax is
@@ -125,7 +125,7 @@ enum fc_err fc_thesaurus_files_list(struct fc_thesaurus_files *files, const stru
                                     const struct fc_config *config)
 {
     enum fc_err err = FC_OK;
-    *files = (struct fc_thesaurus_files){0};
+    *files = (struct fc_thesaurus_files){};
     for (uint32_t i = 0; i < config->thesauri_count && err == FC_OK; i++) {
         char *path = fc_home_resolve(home, config->thesauri[i]);
         err = path ? add_path(files, path) : FC_E_NOMEM;
@@ -160,7 +160,7 @@ static void record_first_warning(struct fc_thesaurus_files *files, const char *p
 static enum fc_err parse_rdf(struct fc_thesaurus_files *files, const char *path,
                              struct fc_span text, struct fc_rdf *rdf)
 {
-    struct fc_rdf_diagnostics diagnostics = {0};
+    struct fc_rdf_diagnostics diagnostics = {};
     struct fc_error error;
     enum fc_rdf_syntax syntax = guess_syntax(path, text);
     if (fc_ascii_begins(text, "PK\3\4")) {
@@ -183,7 +183,7 @@ static enum fc_err parse_rdf(struct fc_thesaurus_files *files, const char *path,
     if (error.line)
         fc_rdf_snprintf(place, sizeof place, "line %u: ", error.line);
     /* The parser's messages have the form "problem" or "problem: remedy". */
-    bool has_remedy = strstr(error.text, ": ") != NULL;
+    bool has_remedy = strstr(error.text, ": ") != nullptr;
     return fail(files, err, path, "%s%s%s", place, error.text[0] ? error.text : fc_err_text(err),
                 has_remedy ? "" : ": correct the file or download it again");
 }
@@ -191,8 +191,8 @@ static enum fc_err parse_rdf(struct fc_thesaurus_files *files, const char *path,
 static enum fc_err read_file(struct fc_thesaurus_files *files, const char *path, struct fc_rdf *rdf)
 {
     /* Copied, not mapped: a download that truncates the file must not crash the node. */
-    struct fc_spill_text file = {0};
-    struct fc_buf unpacked = {0};
+    struct fc_spill_text file = {};
+    struct fc_buf unpacked = {};
     enum fc_err err = fc_spill_text_load(&file, path);
     struct fc_span text = fc_spill_text_span(&file);
     if (err != FC_OK) {
@@ -244,7 +244,7 @@ static void summarise(struct fc_thesaurus_files *files)
 
 enum fc_err fc_thesaurus_files_load(struct fc_thesaurus_files *files)
 {
-    struct fc_rdf *rdf = NULL;
+    struct fc_rdf *rdf = nullptr;
     size_t labels = 0;
     if (files->count == 0)
         return FC_OK;
@@ -285,9 +285,9 @@ enum fc_err fc_thesaurus_files_load_cached(struct fc_thesaurus_files *files,
                                            const struct fc_home *home)
 {
     struct fc_span fingerprint = fc_span(&files->fingerprint, sizeof files->fingerprint);
-    struct fc_spill_text cached = {0};
-    struct fc_buf snapshot = {0};
-    char *path = files->count ? fc_home_path(home, "thesauri.cache") : NULL;
+    struct fc_spill_text cached = {};
+    struct fc_buf snapshot = {};
+    char *path = files->count ? fc_home_path(home, "thesauri.cache") : nullptr;
     enum fc_err err = path ? fc_spill_text_map(&cached, path) : FC_E_MISSING;
     if (err == FC_OK)
         err = fc_thesaurus_decode(fc_spill_text_span(&cached), fingerprint, &files->thesaurus);

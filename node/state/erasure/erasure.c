@@ -18,7 +18,7 @@ static const char state_file[] = "erasure.json";
 enum fc_err fc_erasure_read(const struct fc_home *home, struct fc_erasure *erasure)
 {
     struct fc_json_value *value;
-    *erasure = (struct fc_erasure){0};
+    *erasure = (struct fc_erasure){};
     const enum fc_err err = fc_state_file_load(fc_home_path(home, state_file), STATE_BYTES, &value);
     if (err == FC_OK) {
         const char *problem = fc_json_get_text(value, "problem");
@@ -35,7 +35,7 @@ enum fc_err fc_erasure_read(const struct fc_home *home, struct fc_erasure *erasu
 enum fc_err fc_erasure_write(const struct fc_home *home, const struct fc_erasure *erasure)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_uint(json, "since_ms", erasure->since_ms);
     fc_json_uint(json, "last_pass_ms", erasure->last_pass_ms);
     fc_json_uint(json, "attempt_ms", erasure->attempt_ms);
@@ -47,8 +47,8 @@ enum fc_err fc_erasure_write(const struct fc_home *home, const struct fc_erasure
 
 uint64_t fc_erasure_within_ms(const struct fc_home *home)
 {
-    struct fc_config *config = NULL;
-    bool loaded = fc_config_load(home, &config, NULL) == FC_OK;
+    struct fc_config *config = nullptr;
+    bool loaded = fc_config_load(home, &config, nullptr) == FC_OK;
     uint64_t seconds = loaded ? config->erase_within_seconds : FC_CONFIG_ERASE_WITHIN_SECONDS;
     fc_config_free(config);
     return seconds * 1000;
@@ -103,7 +103,7 @@ void fc_erasure_json(struct fc_json *json, const struct fc_home *home, uint64_t 
         fc_json_null(json, "last_pass");
     fc_json_uint(json, "within_seconds", within_ms / 1000);
     fc_json_bool(json, "overdue", fc_erasure_is_overdue(&erasure, within_ms, now_ms));
-    fc_json_text(json, "problem", erasure.problem[0] ? erasure.problem : NULL);
+    fc_json_text(json, "problem", erasure.problem[0] ? erasure.problem : nullptr);
     fc_json_end(json);
 }
 
@@ -135,5 +135,5 @@ uint64_t fc_erasure_old_store_time_ms(const char *name)
         return 0;
     const char *digits = name + sizeof prefix - 1;
     bool matches = strspn(digits, "0123456789") == DIGITS && digits[DIGITS] == 0;
-    return matches ? strtoull(digits, NULL, 10) : 0;
+    return matches ? strtoull(digits, nullptr, 10) : 0;
 }

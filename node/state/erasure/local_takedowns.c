@@ -70,7 +70,7 @@ enum fc_err fc_local_takedowns_restore(const struct fc_home *home, struct fc_rep
     enum fc_err err = fc_home_list(home, FOLDER, "*", &files);
     for (size_t i = 0; i < files.count && err == FC_OK; i++) {
         struct fc_entry_id entry;
-        struct fc_buf reason = {0};
+        struct fc_buf reason = {};
         if (!parse_name(files.entries[i].name, &entry) ||
             fc_replica_has_local_takedown(replica, &entry))
             continue;

@@ -2,7 +2,6 @@
 #ifndef FC_NODE_STATE_HOME_CERTIFICATE_EXPIRY_H
 #define FC_NODE_STATE_HOME_CERTIFICATE_EXPIRY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { FC_EXPIRY_SOON_DAYS = 30, FC_EXPIRY_TEXT_BYTES = 64 };

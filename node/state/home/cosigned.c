@@ -53,7 +53,7 @@ bool fc_cosigned_is_settled(const struct fc_ledger *ledger, const struct fc_reco
 
 bool fc_cosigned_is_current(const struct fc_ledger *ledger, const struct fc_record *record)
 {
-    const struct fc_held *in_force = fc_ledger_charter(ledger, NULL);
+    const struct fc_held *in_force = fc_ledger_charter(ledger, nullptr);
     union fc_record_any *body = calloc(1, sizeof *body);
     /* Certificates have a body of their own. All other decisions share the body `governed`. */
     bool current = in_force && body && fc_record_read_body(record, body) == FC_OK &&
@@ -81,7 +81,7 @@ static bool find_signature(const struct fc_record *record, const struct fc_key *
 static enum fc_err write_valid_signatures(const struct fc_ledger *ledger,
                                           const struct fc_record *record, struct fc_buf *out)
 {
-    const struct fc_charter *charter = &fc_ledger_charter(ledger, NULL)->charter;
+    const struct fc_charter *charter = &fc_ledger_charter(ledger, nullptr)->charter;
     struct fc_signature *valid = calloc((size_t)charter->governor_count + 1, sizeof *valid);
     uint32_t count = 0;
     if (!valid)
@@ -101,7 +101,7 @@ static enum fc_err write_valid_signatures(const struct fc_ledger *ledger,
 static enum fc_err merge_with_pending(const struct fc_home *home, struct fc_span submitted,
                                       struct fc_buf *out)
 {
-    struct fc_buf pending_bytes = {0};
+    struct fc_buf pending_bytes = {};
     struct fc_record pending, record;
     enum fc_err err = fc_record_parse(submitted, &record);
     if (err != FC_OK)
@@ -129,7 +129,7 @@ enum fc_err fc_cosigned_check(const struct fc_home *home, const struct fc_ledger
                               const struct fc_record *record, struct fc_buf *out)
 {
     const struct fc_held *first_charter = fc_ledger_charter_version(ledger, 1);
-    struct fc_buf valid = {0};
+    struct fc_buf valid = {};
     if (!fc_record_is_governed(record->type))
         return FC_E_ARG;
     /* The federation's id is the hash of its first charter. */

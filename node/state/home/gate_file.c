@@ -16,7 +16,7 @@ static uint64_t read_ms(const struct fc_json_value *file, const char *name)
 
 bool fc_gate_file_read(const struct fc_home *home, struct fc_gate_memory *out)
 {
-    struct fc_json_value *file = NULL;
+    struct fc_json_value *file = nullptr;
     if (fc_state_file_load(fc_home_path(home, file_name), FILE_BYTES, &file) != FC_OK)
         return false;
     const uint64_t confirmer = fc_state_file_number(file, "confirmer");
@@ -35,7 +35,7 @@ bool fc_gate_file_read(const struct fc_home *home, struct fc_gate_memory *out)
 enum fc_err fc_gate_file_write(const struct fc_home *home, const struct fc_gate_memory *memory)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_uint(json, "wall_ms", memory->wall_ms);
     fc_json_uint(json, "confirmer", memory->confirmer);
     fc_json_uint(json, "confirmed_ms", memory->confirmed_ms);

@@ -33,7 +33,7 @@ enum fc_err fc_hash_folder_list(const struct fc_home *home, const struct fc_hash
                                 struct fc_hash_files *out)
 {
     struct fc_directory files;
-    *out = (struct fc_hash_files){0};
+    *out = (struct fc_hash_files){};
     enum fc_err err = fc_home_list(home, folder->path, "*", &files);
     for (size_t i = 0; i < files.count && err == FC_OK; i++) {
         struct fc_hash_file file;
@@ -55,10 +55,10 @@ enum fc_err fc_hash_folder_list(const struct fc_home *home, const struct fc_hash
 char *fc_hash_folder_path(const struct fc_home *home, const struct fc_hash_folder *folder,
                           const struct fc_hash *name)
 {
-    char *path = NULL;
+    char *path = nullptr;
     int len =
         asprintf(&path, "%s/%s/%s%s", home->path, folder->path, fc_hex_of(name), folder->suffix);
-    return len < 0 ? NULL : path;
+    return len < 0 ? nullptr : path;
 }
 
 bool fc_hash_folder_has(const struct fc_home *home, const struct fc_hash_folder *folder,
@@ -114,14 +114,14 @@ struct fc_json_value *fc_hash_folder_read_json(const struct fc_home *home,
 {
     struct fc_json_value *value;
     char *path = fc_hash_folder_path(home, folder, name);
-    return fc_state_file_load(path, FC_RECORD_FILE_BYTES_MAX, &value) == FC_OK ? value : NULL;
+    return fc_state_file_load(path, FC_RECORD_FILE_BYTES_MAX, &value) == FC_OK ? value : nullptr;
 }
 
 enum fc_err fc_hash_folder_write_json(const struct fc_home *home,
                                       const struct fc_hash_folder *folder,
                                       const struct fc_hash *name, struct fc_json *json)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     enum fc_err err = fc_json_write(json, &bytes);
     if (err == FC_OK)
         err = fc_hash_folder_write(home, folder, name, fc_buf_span(&bytes));

@@ -106,7 +106,7 @@ static void find_owners(const struct fc_ledger *ledger, struct local_key *keys, 
             local->owner = owner;
             local->current = fc_key_eq(current, &local->key);
             local->current_key_is_here =
-                bsearch(current, keys, count, sizeof *keys, fc_compare_keys) != NULL;
+                bsearch(current, keys, count, sizeof *keys, fc_compare_keys) != nullptr;
         }
     }
 }
@@ -225,7 +225,7 @@ static enum fc_err visit_missing(const struct fc_home *home, const struct fc_led
                                  void (*visit)(void *ctx, const struct fc_key_problem *problem),
                                  void *ctx)
 {
-    struct fc_key_trace *traces = NULL;
+    struct fc_key_trace *traces = nullptr;
     size_t trace_count = 0;
     const enum fc_err err = fc_key_traces_list(home, &traces, &trace_count);
     for (size_t i = 0; i < trace_count && err == FC_OK; i++) {
@@ -245,7 +245,7 @@ enum fc_err fc_key_problems_each(const struct fc_home *home, struct fc_replica *
                                  void (*visit)(void *ctx, const struct fc_key_problem *problem),
                                  void *ctx)
 {
-    char **names = NULL;
+    char **names = nullptr;
     size_t count = 0;
     enum fc_err err = fc_home_keys(home, "feed", &names, &count);
     if (err != FC_OK)

@@ -17,14 +17,14 @@ static int compare_public_keys(const void *a, const void *b)
 enum fc_err fc_key_set_load(const struct fc_home *home, enum fc_key_kind kind,
                             struct fc_key_set *out)
 {
-    char **names = NULL;
+    char **names = nullptr;
     size_t count = 0;
     enum fc_err err = fc_home_keys(home, fc_key_kind_name(kind), &names, &count);
     *out = (struct fc_key_set){.list = calloc(count + 1, sizeof *out->list)};
     if (!out->list)
         err = FC_E_NOMEM;
     for (size_t i = 0; i < count && err == FC_OK; i++) {
-        char *path = NULL;
+        char *path = nullptr;
         err = fc_home_key_path(home, fc_key_kind_name(kind), names[i], &path);
         if (err == FC_OK && fc_keyfile_read(path, &out->list[out->count]) == FC_OK)
             out->count++;
@@ -108,6 +108,6 @@ const struct fc_keyfile *fc_key_set_find(const struct fc_key_set *set, const str
 {
     const struct fc_keyfile wanted = {.public_key = *key};
     if (!set->count)
-        return NULL;
+        return nullptr;
     return bsearch(&wanted, set->list, set->count, sizeof wanted, compare_public_keys);
 }

@@ -42,12 +42,12 @@ static enum fc_err append_trace(struct traces *traces, const struct fc_key_trace
 /* A missing or damaged file lists nothing. */
 static enum fc_err read_file(const struct fc_home *home, struct traces *traces)
 {
-    struct fc_json_value *file = NULL;
+    struct fc_json_value *file = nullptr;
     if (fc_state_file_load(fc_home_path(home, file_name), FILE_BYTES, &file) != FC_OK)
         return FC_OK;
 
     const struct fc_json_value *value;
-    void *iterator = NULL;
+    void *iterator = nullptr;
     enum fc_err err = FC_OK;
     while (err == FC_OK) {
         const char *name = fc_json_next(file, &iterator, &value);
@@ -87,7 +87,7 @@ static bool read_counter(const struct fc_directory_entry *file, struct fc_key_tr
  * wins. */
 static enum fc_err collect_traces(const struct fc_home *home, struct traces *traces)
 {
-    struct fc_directory counters = {0};
+    struct fc_directory counters = {};
     enum fc_err err = read_file(home, traces);
     const size_t listed_count = traces->count;
     if (err == FC_OK &&
@@ -100,7 +100,7 @@ static enum fc_err collect_traces(const struct fc_home *home, struct traces *tra
             continue;
         struct fc_key_trace *known = listed_count > 0 ? bsearch(&trace, traces->list, listed_count,
                                                                 sizeof trace, compare_names)
-                                                      : NULL;
+                                                      : nullptr;
         if (!known || !fc_key_eq(&known->key, &trace.key))
             traces->file_is_stale = true;
         if (known)
@@ -117,7 +117,7 @@ static enum fc_err collect_traces(const struct fc_home *home, struct traces *tra
 enum fc_err fc_key_traces_list(const struct fc_home *home, struct fc_key_trace **traces,
                                size_t *count)
 {
-    struct traces found = {0};
+    struct traces found = {};
     const enum fc_err err = collect_traces(home, &found);
     *traces = found.list;
     *count = found.count;
@@ -127,7 +127,7 @@ enum fc_err fc_key_traces_list(const struct fc_home *home, struct fc_key_trace *
 static enum fc_err save_traces(const struct fc_home *home, const struct traces *traces)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     for (size_t i = 0; i < traces->count; i++)
         fc_json_key(json, traces->list[i].name, &traces->list[i].key);
     fc_json_end(json);
@@ -136,7 +136,7 @@ static enum fc_err save_traces(const struct fc_home *home, const struct traces *
 
 enum fc_err fc_key_traces_update(const struct fc_home *home)
 {
-    struct traces traces = {0};
+    struct traces traces = {};
     enum fc_err err = collect_traces(home, &traces);
     if (err == FC_OK && traces.file_is_stale)
         err = save_traces(home, &traces);
@@ -146,7 +146,7 @@ enum fc_err fc_key_traces_update(const struct fc_home *home)
 
 enum fc_err fc_key_traces_add(const struct fc_home *home, const char *name)
 {
-    struct traces traces = {0};
+    struct traces traces = {};
     struct fc_keyfile file;
     struct fc_key_trace trace;
     enum fc_err err = fc_home_key_read(home, "feed", name, &file);

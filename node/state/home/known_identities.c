@@ -14,7 +14,7 @@ void fc_known_identities_finish(struct fc_known_identities *known)
 {
     free(known->items);
     fc_arena_finish(&known->arena);
-    *known = (struct fc_known_identities){0};
+    *known = (struct fc_known_identities){};
 }
 
 static enum fc_err unpack_all(struct fc_span bytes, struct fc_known_identities *out)
@@ -43,8 +43,8 @@ static enum fc_err unpack_all(struct fc_span bytes, struct fc_known_identities *
 enum fc_err fc_known_identities_read(const struct fc_home *home, struct fc_known_identities *out)
 {
     char *path = fc_home_path(home, file_name);
-    struct fc_buf bytes = {0};
-    *out = (struct fc_known_identities){0};
+    struct fc_buf bytes = {};
+    *out = (struct fc_known_identities){};
     enum fc_err err = path ? fc_file_read(path, FILE_BYTES_MAX, &bytes) : FC_E_NOMEM;
     if (err == FC_OK)
         err = unpack_all(fc_buf_span(&bytes), out);
@@ -57,7 +57,7 @@ enum fc_err fc_known_identities_write(const struct fc_home *home,
                                       const struct fc_known_identities *known)
 {
     char *path = fc_home_path(home, file_name);
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     fc_pack_array(&bytes, (uint32_t)known->count);
     for (size_t i = 0; i < known->count; i++) {
         const struct fc_known_identity *item = &known->items[i];

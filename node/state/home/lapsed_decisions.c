@@ -17,7 +17,7 @@ static enum fc_err read_text(const char *path, struct fc_buf *text)
 
 enum fc_err fc_lapsed_read_dismissed(const struct fc_home *home, struct fc_buf *hashes)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     char *path = fc_home_path(home, "dismissed");
     enum fc_err err = read_text(path, &text);
 
@@ -42,7 +42,7 @@ enum fc_err fc_lapsed_read_dismissed(const struct fc_home *home, struct fc_buf *
 
 enum fc_err fc_lapsed_dismiss(const struct fc_home *home, struct fc_span hashes)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     char *path = fc_home_path(home, "dismissed");
     enum fc_err err = read_text(path, &text);
     for (size_t offset = 0; offset < hashes.len; offset += HASH_BYTES) {
@@ -63,7 +63,7 @@ enum fc_err fc_lapsed_dismiss(const struct fc_home *home, struct fc_span hashes)
 uint64_t fc_lapsed_count(const struct fc_home *home, const struct fc_ledger *ledger)
 {
     struct fc_decisions lapsed;
-    struct fc_buf dismissed = {0};
+    struct fc_buf dismissed = {};
     if (fc_ledger_lapsed(ledger, &lapsed) != FC_OK)
         return 0;
     uint64_t count = lapsed.count;

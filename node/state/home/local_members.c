@@ -65,7 +65,7 @@ enum fc_err fc_local_members_hosted(const struct fc_home *home, const struct fc_
 {
     struct fc_key_set keys;
     size_t kept = 0;
-    *out = (struct fc_local_members){0};
+    *out = (struct fc_local_members){};
     enum fc_err err = fc_key_set_load_feed_keys_cached(home, &keys);
     if (err != FC_E_NOMEM)
         err = fc_local_members_add(out, ledger, &keys);

@@ -21,9 +21,9 @@ const char *fc_mark_name(enum fc_mark mark, const uint8_t id[32], char out[FC_MA
 
 static char *mark_path(const struct fc_home *home, enum fc_mark mark, const uint8_t id[32])
 {
-    char name[FC_MARK_NAME_BYTES], *path = NULL;
+    char name[FC_MARK_NAME_BYTES], *path = nullptr;
     if (asprintf(&path, "%s/marks/%s", home->path, fc_mark_name(mark, id, name)) < 0)
-        return NULL;
+        return nullptr;
     return path;
 }
 

@@ -10,7 +10,7 @@ static const char operator_file[] = "operator";
 
 static bool is_remembered(const struct fc_home *home, const struct fc_hash *participant)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     const bool same = fc_home_read(home, operator_file, 128, &text) == FC_OK &&
                       fc_span_has_at(fc_buf_span(&text), 0, fc_hex_of(participant));
     fc_buf_finish(&text);
@@ -68,7 +68,7 @@ bool fc_node_operator(const struct fc_home *home, const struct fc_ledger *ledger
     if (!fc_hash_is_zero(&id))
         return fc_ledger_participant(ledger, &id, out) == FC_OK;
 
-    const struct fc_descriptor *latest = NULL;
+    const struct fc_descriptor *latest = nullptr;
     for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
         const struct fc_held *held = fc_ledger_record_at(ledger, i);
         if (held->record.type == FC_RECORD_DESCRIPTOR &&

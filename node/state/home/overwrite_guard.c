@@ -24,7 +24,8 @@ static const char *protected_by_content(const char *path)
     char start[128] = "";
     int fd = fc_overwrite_guard_is_regular_file(path) ? open(path, O_RDONLY | O_CLOEXEC) : -1;
     if (fd < 0)
-        return fc_overwrite_guard_is_regular_file(path) ? "unreadable, so it may be a key" : NULL;
+        return fc_overwrite_guard_is_regular_file(path) ? "unreadable, so it may be a key"
+                                                        : nullptr;
     ssize_t len = read(fd, start, sizeof start - 1);
     close(fd);
 
@@ -36,7 +37,7 @@ static const char *protected_by_content(const char *path)
         return "a key";
     if (starts_with(text, "fedcat-token ") || starts_with(text, "fedcat_"))
         return "a token";
-    return NULL;
+    return nullptr;
 }
 
 /* Whether the file is in a node's store, DIR/store, or in a replaced one, DIR/store.SUFFIX. DIR
@@ -45,7 +46,7 @@ static bool is_in_store(const char *path)
 {
     bool inside = false;
     for (const char *at = strstr(path, "/store"); at && !inside; at = strstr(at + 1, "/store")) {
-        char *config = NULL;
+        char *config = nullptr;
         const char after = at[strlen("/store")];
         const bool is_store_folder = (after == '/' || after == '.') && strchr(at + 1, '/');
         if (!is_store_folder || asprintf(&config, "%.*s/fedcat.yaml", (int)(at - path), path) < 0)
@@ -77,13 +78,13 @@ static const char *protected_by_name(const char *path)
     if (is_either(dot, ".mdb", ".mdb-lock") || is_in_store(path))
         return "a file of a node's store";
     const char *file_name = slash ? slash + 1 : path;
-    return strcmp(file_name, "fedcat.yaml") == 0 ? "a node's configuration" : NULL;
+    return strcmp(file_name, "fedcat.yaml") == 0 ? "a node's configuration" : nullptr;
 }
 
 const char *fc_protected_file(const char *path, const char *passphrase_file)
 {
-    char *real = realpath(path, NULL);
-    char *passphrase = passphrase_file ? realpath(passphrase_file, NULL) : NULL;
+    char *real = realpath(path, nullptr);
+    char *passphrase = passphrase_file ? realpath(passphrase_file, nullptr) : nullptr;
     const char *description = protected_by_content(path);
     if (!description)
         description = protected_by_name(real ? real : path);

@@ -2,8 +2,6 @@
 #ifndef FC_NODE_STATE_HOME_OVERWRITE_GUARD_H
 #define FC_NODE_STATE_HOME_OVERWRITE_GUARD_H
 
-#include <stdbool.h>
-
 /* If `path` leads to a key, a file that belongs to one, a token, or a node's store or
  * configuration, returns a static description such as "a key". Otherwise returns NULL.
  * `passphrase_file`, which is protected too, may be NULL. */

@@ -59,7 +59,7 @@ uint64_t fc_restored_time_ms(const struct fc_home *home)
 
 bool fc_restoring_keys(const struct fc_home *home)
 {
-    struct fc_buf line = {0};
+    struct fc_buf line = {};
     bool found = fc_home_read(home, FC_RESTORING_FILE, 4096, &line) == FC_OK &&
                  fc_span_ends(fc_buf_span(&line), FC_RESTORING_KEYS "\n");
     fc_buf_finish(&line);

@@ -15,11 +15,11 @@ static const struct fc_key *revoked_key(const struct fc_ledger *ledger, size_t i
     const struct fc_held *held = fc_ledger_record_at(ledger, index);
     bool is_certificate = held->record.type == FC_RECORD_CERTIFICATE;
     if (!is_certificate && held->record.type != FC_RECORD_DESCRIPTOR)
-        return NULL;
+        return nullptr;
     const struct fc_hash *id =
         is_certificate ? &held->certificate.participant : &held->descriptor.participant;
     if (fc_ledger_participant(ledger, id, owner) != FC_OK || !owner->revocation)
-        return NULL;
+        return nullptr;
     return is_certificate ? &held->certificate.node_key : &held->descriptor.node_key;
 }
 
@@ -28,7 +28,7 @@ const struct fc_revocation *fc_revocation_of_node(const struct fc_ledger *ledger
 {
     struct fc_node node;
     if (fc_key_is_zero(key) || fc_ledger_node(ledger, key, &node) == FC_OK)
-        return NULL;
+        return nullptr;
 
     for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
         struct fc_participant owner;
@@ -36,7 +36,7 @@ const struct fc_revocation *fc_revocation_of_node(const struct fc_ledger *ledger
         if (found && fc_key_eq(found, key))
             return &owner.revocation->revocation;
     }
-    return NULL;
+    return nullptr;
 }
 
 static void count_node(void *ctx, const struct fc_node *node)
@@ -48,7 +48,7 @@ static void count_node(void *ctx, const struct fc_node *node)
 
 bool fc_revocation_operator_has_left(const struct fc_ledger *ledger, const struct fc_key *key)
 {
-    const struct fc_descriptor *retired_descriptor = NULL;
+    const struct fc_descriptor *retired_descriptor = nullptr;
     struct fc_node node;
     /* The ledger lists only nodes that are still active. */
     if (fc_ledger_node(ledger, key, &node) == FC_OK)

@@ -45,7 +45,7 @@ enum fc_err fc_sign_command_run(const struct fc_sign_command *command, const str
                                 const struct fc_hash *hash, struct fc_sig *out,
                                 struct fc_error *error)
 {
-    struct fc_buf output = {0};
+    struct fc_buf output = {};
     enum fc_err err =
         fc_program_run_interactive(command->line, fc_span(hash->b, sizeof hash->b),
                                    command->timeout_seconds * 1000, OUTPUT_BYTES, &output, error);

@@ -7,7 +7,7 @@ static const char file_name[] = "submitted.json";
 
 bool fc_submissions_read(const struct fc_home *home, struct fc_submissions *out)
 {
-    struct fc_json_value *file = NULL;
+    struct fc_json_value *file = nullptr;
     if (fc_state_file_load(fc_home_path(home, file_name), FILE_BYTES, &file) != FC_OK)
         return false;
     const bool is_valid = fc_json_get_hex32(file, "participant", out->participant.b) == FC_OK;
@@ -22,7 +22,7 @@ enum fc_err fc_submissions_write(const struct fc_home *home,
                                  const struct fc_submissions *submissions)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_hash(json, "participant", &submissions->participant);
     fc_json_uint(json, "incarnation", fc_version_incarnation(submissions->confirmed));
     fc_json_uint(json, "sequence", fc_version_seq(submissions->confirmed));
@@ -64,10 +64,10 @@ const char *fc_submissions_rollback_refusal(const struct fc_home *home,
     if (fc_submissions_read(home, &submissions) && submissions.is_rolled_back &&
         fc_hash_eq(&submissions.participant, participant))
         return rolled_back_text;
-    return NULL;
+    return nullptr;
 }
 
-_Static_assert(FC_HEADS_KEPT == 64, "the refusal names this number");
+static_assert(FC_HEADS_KEPT == 64, "the refusal names this number");
 
 const char *fc_submissions_refusal(const struct fc_home *home, struct fc_replica *replica,
                                    const struct fc_hash *participant, const char *group)
@@ -75,7 +75,7 @@ const char *fc_submissions_refusal(const struct fc_home *home, struct fc_replica
     struct fc_submissions submissions;
     if (!fc_submissions_read(home, &submissions) ||
         !fc_hash_eq(&submissions.participant, participant))
-        return NULL;
+        return nullptr;
     if (submissions.is_rolled_back)
         return rolled_back_text;
     if (group)
@@ -89,5 +89,5 @@ const char *fc_submissions_refusal(const struct fc_home *home, struct fc_replica
     if (unsent.count >= FC_HEADS_KEPT)
         return "64 versions wait to be sent, and this home keeps no more; run fedcat submit --to "
                "URL, then repeat this command";
-    return NULL;
+    return nullptr;
 }

@@ -19,7 +19,7 @@ struct draft {
 
 bool fc_drafts_is_next_charter(const struct fc_ledger *ledger, const struct fc_record *record)
 {
-    const struct fc_held *current = fc_ledger_charter(ledger, NULL);
+    const struct fc_held *current = fc_ledger_charter(ledger, nullptr);
     struct fc_charter charter;
     return current && record->type == FC_RECORD_CHARTER &&
            fc_charter_parse(record, &charter) == FC_OK &&
@@ -94,10 +94,10 @@ static enum fc_err collect_signatures(const struct fc_charter *current, struct d
 static const struct fc_record *read_copy(const struct fc_home *home, const struct fc_hash *name,
                                          struct fc_record_file *file)
 {
-    *file = (struct fc_record_file){0};
+    *file = (struct fc_record_file){};
     if (fc_hash_folder_read(home, &fc_folder_drafts, name, &file->bytes) != FC_OK ||
         fc_record_file_split(file) != FC_OK)
-        return NULL;
+        return nullptr;
     return fc_record_file_last(file, FC_RECORD_CHARTER);
 }
 
@@ -135,7 +135,7 @@ static enum fc_err check_adds_signature(const struct fc_home *home, struct draft
 
 static enum fc_err write_draft(const struct fc_home *home, const struct draft *draft)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     if (draft->file.count == 2) /* the carry list comes first */
         fc_buf_put(&bytes, draft->file.records[0].bytes);
     enum fc_err err = fc_record_write(FC_RECORD_CHARTER, draft->record->body, draft->valid,
@@ -157,7 +157,7 @@ enum fc_err fc_drafts_keep(const struct fc_home *home, const struct fc_ledger *l
     enum fc_err err = parse_draft(ledger, bytes, draft);
     if (err == FC_OK) {
         *hash = draft->record->hash;
-        err = collect_signatures(&fc_ledger_charter(ledger, NULL)->charter, draft);
+        err = collect_signatures(&fc_ledger_charter(ledger, nullptr)->charter, draft);
     }
 
     /* A direct submission brings back a draft that was dropped here; a forwarded one does not. */

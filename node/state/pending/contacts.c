@@ -48,21 +48,21 @@ const char *fc_contact_parse(const struct fc_json_value *value, struct fc_contac
             return fc_contact_field_names[field];
         memcpy(out->texts[field], text, strlen(text));
     }
-    return fc_json_get_hex32(value, "node", out->node.b) == FC_E_FORMAT ? "node" : NULL;
+    return fc_json_get_hex32(value, "node", out->node.b) == FC_E_FORMAT ? "node" : nullptr;
 }
 
 void fc_contact_json(struct fc_json *json, const struct fc_contact *contact)
 {
     for (size_t i = 0; i < FC_CONTACT_FIELDS; i++)
         fc_json_text(json, fc_contact_field_names[i],
-                     contact->texts[i][0] ? contact->texts[i] : NULL);
+                     contact->texts[i][0] ? contact->texts[i] : nullptr);
     fc_json_key(json, "node", &contact->node);
 }
 
 static struct fc_json *as_json(const struct fc_contact *contact)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_contact_json(json, contact);
     fc_json_end(json);
     return json;
@@ -70,10 +70,10 @@ static struct fc_json *as_json(const struct fc_contact *contact)
 
 bool fc_contact_decode(const char *header, struct fc_contact *out)
 {
-    struct fc_buf text = {0};
-    struct fc_json_value *value = NULL;
+    struct fc_buf text = {};
+    struct fc_json_value *value = nullptr;
     bool valid = fc_base64url_decode(fc_span_str(header), &text) == FC_OK &&
-                 fc_json_parse(fc_buf_span(&text), &value, NULL) == FC_OK &&
+                 fc_json_parse(fc_buf_span(&text), &value, nullptr) == FC_OK &&
                  !fc_contact_parse(value, out);
     fc_json_free(value);
     fc_buf_finish(&text);
@@ -82,7 +82,7 @@ bool fc_contact_decode(const char *header, struct fc_contact *out)
 
 enum fc_err fc_contact_encode(const struct fc_contact *contact, struct fc_buf *out)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     struct fc_json *json = as_json(contact);
     enum fc_err err = fc_json_write(json, &text);
     fc_base64url_encode(fc_buf_span(&text), out);
@@ -110,7 +110,7 @@ enum fc_err fc_contact_keep(const struct fc_home *home, const struct fc_record *
 bool fc_contact_read(const struct fc_home *home, const struct fc_record *record,
                      struct fc_contact *out)
 {
-    const struct fc_hash subject = fc_decline_subject(record, NULL);
+    const struct fc_hash subject = fc_decline_subject(record, nullptr);
     struct fc_json_value *value = fc_hash_folder_read_json(home, &fc_folder_contacts, &subject);
     bool found = value && !fc_contact_parse(value, out);
     fc_json_free(value);
@@ -141,7 +141,7 @@ static bool is_pending(const struct fc_home *home, const struct fc_ledger *ledge
 void fc_contacts_prune(const struct fc_home *home, const struct fc_ledger *ledger)
 {
     struct fc_hash_files contacts;
-    struct fc_pending_records records = {0};
+    struct fc_pending_records records = {};
     bool listed = fc_hash_folder_list(home, &fc_folder_contacts, &contacts) == FC_OK &&
                   contacts.count > 0 && fc_pending_records_read(home, &records) == FC_OK;
     for (size_t i = 0; listed && i < contacts.count; i++)

@@ -78,7 +78,7 @@ enum fc_err fc_decline_save(const struct fc_home *home, const struct fc_decline 
 {
     struct fc_hash name = file_name(&decline->subject, &decline->governor);
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     put_members(json, decline);
     fc_json_end(json);
     return fc_hash_folder_write_json(home, &fc_folder_declines, &name, json);
@@ -134,7 +134,7 @@ bool fc_declines_prevent_admission(const struct fc_declines *declines,
 void fc_declines_json(struct fc_json *json, const struct fc_declines *declines)
 {
     for (uint32_t i = 0; i < declines->count; i++) {
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_span(json, "governor", declines->names[i]);
         put_members(json, &declines->items[i]);
         fc_json_end(json);

@@ -45,7 +45,7 @@ static enum fc_err list_folder(const struct fc_home *home, const struct fc_hash_
     enum fc_err err = fc_hash_folder_list(home, folder, &list);
     for (size_t i = 0; i < list.count && err == FC_OK; i++) {
         struct entry entry = {list.files[i].name, list.files[i].name, folder, list.files[i]};
-        struct fc_record_file file = {0};
+        struct fc_record_file file = {};
         if (fc_hash_folder_read(home, folder, &entry.file.name, &file.bytes) == FC_OK &&
             fc_record_file_split(&file) == FC_OK) {
             entry.stable_id = fc_work_stable_id(&file.records[file.count - 1]);
@@ -108,7 +108,7 @@ static enum fc_err drop_record(const struct fc_home *home, const struct entries 
 static enum fc_err prune_dropped(const struct fc_home *home, const struct entries *entries)
 {
     const struct fc_record_file *file = &entries->to_sign;
-    struct fc_buf kept = {0};
+    struct fc_buf kept = {};
     for (size_t i = 0; i < file->count; i++) {
         const bool belongs_to_next =
             file->records[i].type == FC_RECORD_CARRY && i + 1 < file->count;
@@ -126,7 +126,7 @@ static enum fc_err prune_dropped(const struct fc_home *home, const struct entrie
         else if (unlink(entries->to_sign_path) != 0)
             err = FC_E_IO;
     }
-    fc_contacts_prune(home, NULL);
+    fc_contacts_prune(home, nullptr);
     fc_buf_finish(&kept);
     return err;
 }
@@ -212,7 +212,7 @@ enum fc_err fc_dropping_by_age(const struct fc_home *home, uint64_t before_ms, u
 
 enum fc_err fc_dropping_rejected(const struct fc_home *home, const struct fc_ledger *ledger)
 {
-    const struct fc_held *current = fc_ledger_charter(ledger, NULL);
+    const struct fc_held *current = fc_ledger_charter(ledger, nullptr);
     struct fc_pending_records records;
     struct fc_decision_progress progress;
     enum fc_err err = fc_pending_records_read(home, &records);

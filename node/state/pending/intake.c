@@ -113,7 +113,7 @@ enum fc_err fc_intake_keep(const struct fc_home *home, const struct fc_ledger *l
 enum fc_err fc_intake_signed(const struct fc_home *home, const struct fc_ledger *ledger,
                              const struct fc_pending_intake *intake, const struct fc_record *record)
 {
-    struct fc_buf merged = {0};
+    struct fc_buf merged = {};
     if (intake->forwarded && (fc_hash_folder_has(home, &fc_folder_dropped, &record->hash) ||
                               fc_cosigned_is_settled(ledger, record)))
         return FC_E_KNOWN;
@@ -128,7 +128,7 @@ enum fc_err fc_intake_signed(const struct fc_home *home, const struct fc_ledger 
 
 static bool has_governors_signature(const struct fc_ledger *ledger, const struct fc_record *record)
 {
-    const struct fc_charter *charter = &fc_ledger_charter(ledger, NULL)->charter;
+    const struct fc_charter *charter = &fc_ledger_charter(ledger, nullptr)->charter;
     for (uint32_t i = 0; i < charter->governor_count; i++)
         if (fc_record_signed_by(record, &charter->governors[i].key))
             return true;

@@ -11,9 +11,9 @@ static const char sponsor_file[] = "forwarding/applied-at";
 
 bool fc_outbox_forwards(const struct fc_home *home)
 {
-    struct fc_config *config = NULL;
+    struct fc_config *config = nullptr;
     bool has_destinations =
-        fc_config_load(home, &config, NULL) == FC_OK && config->governance.forward_to_count > 0;
+        fc_config_load(home, &config, nullptr) == FC_OK && config->governance.forward_to_count > 0;
     fc_config_free(config);
     return has_destinations;
 }
@@ -46,7 +46,7 @@ enum fc_err fc_outbox_set_sponsor(const struct fc_home *home, const char *url)
 
 bool fc_outbox_sponsor(const struct fc_home *home, char url[FC_OUTBOX_URL_BYTES])
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     url[0] = 0;
     if (fc_home_read(home, sponsor_file, FC_OUTBOX_URL_BYTES - 1, &bytes) == FC_OK && bytes.len > 0)
         snprintf(url, FC_OUTBOX_URL_BYTES, "%.*s", (int)bytes.len, (const char *)bytes.data);

@@ -36,7 +36,7 @@ struct fc_span fc_pair_continuation_in(const struct fc_record_file *file, size_t
     if (index + 1 >= file->count || !parse_certificate(&file->records[index], &first) ||
         first.g != 1 || first.r != 0 || !parse_certificate(&file->records[index + 1], &recovery) ||
         recovery.r == 0 || !fc_hash_eq(&recovery.participant, &first.participant))
-        return fc_span(NULL, 0);
+        return fc_span(nullptr, 0);
 
     struct fc_span continuation = file->records[index + 1].bytes;
     for (size_t i = index + 2;
@@ -79,7 +79,7 @@ struct fc_certificate fc_pair_recovery(const struct fc_certificate *certificate,
 static enum fc_err check_equal(const struct fc_record *record, const struct fc_certificate *wanted,
                                enum fc_err otherwise)
 {
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     enum fc_err err = fc_certificate_body(wanted, &body);
     if (err == FC_OK && !fc_span_eq(fc_buf_span(&body), record->body))
         err = otherwise;
@@ -91,7 +91,7 @@ static enum fc_err check_certificate(const struct fc_ledger *ledger, const struc
                                      const struct fc_certificate *certificate, uint64_t now_ms)
 {
     const struct fc_held *first_charter = fc_ledger_charter_version(ledger, 1);
-    const struct fc_held *charter = fc_ledger_charter(ledger, NULL);
+    const struct fc_held *charter = fc_ledger_charter(ledger, nullptr);
     if (!first_charter || !charter ||
         !fc_hash_eq(&certificate->federation, &first_charter->record.hash))
         return FC_E_FEDERATION;
@@ -144,7 +144,7 @@ enum fc_err fc_pair_check(const struct fc_ledger *ledger, const struct fc_record
                           struct fc_span continuation, uint64_t now_ms)
 {
     struct fc_certificate parsed;
-    struct fc_record_file file = {0};
+    struct fc_record_file file = {};
     if (!parse_certificate(certificate, &parsed))
         return FC_E_FORMAT;
     fc_buf_put(&file.bytes, continuation);
@@ -215,7 +215,7 @@ enum fc_err fc_pairs_collect_due(const struct fc_home *home, const struct fc_led
     const enum fc_err err = fc_hash_folder_list(home, &fc_folder_continuations, &stored);
     for (size_t i = 0; i < stored.count && err == FC_OK; i++) {
         const struct fc_hash *certificate = &stored.files[i].name;
-        struct fc_record_file file = {0};
+        struct fc_record_file file = {};
         if (fc_ledger_find(ledger, certificate) &&
             fc_hash_folder_read(home, &fc_folder_continuations, certificate, &file.bytes) ==
                 FC_OK &&

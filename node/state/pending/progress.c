@@ -15,13 +15,13 @@ void fc_pending_records_finish(struct fc_pending_records *records)
     for (size_t i = 0; i < records->count; i++)
         fc_buf_finish(&records->items[i].bytes);
     free(records->items);
-    *records = (struct fc_pending_records){0};
+    *records = (struct fc_pending_records){};
 }
 
 static enum fc_err add_record(void *ctx, const struct fc_record *record, uint64_t received_ms)
 {
     struct fc_pending_records *records = ctx;
-    struct fc_pending_record item = {0};
+    struct fc_pending_record item = {};
     (void)received_ms;
     /* A carry list and a continuation only accompany another record, and are not decisions. */
     if (record->type == FC_RECORD_CARRY || fc_pair_is_continuation_record(record))
@@ -41,7 +41,7 @@ static enum fc_err add_record(void *ctx, const struct fc_record *record, uint64_
 enum fc_err fc_pending_records_read(const struct fc_home *home, struct fc_pending_records *out)
 {
     struct fc_record_file file;
-    *out = (struct fc_pending_records){0};
+    *out = (struct fc_pending_records){};
     char *path = fc_home_path(home, "to-sign.fcr");
     enum fc_err err = path ? fc_applications_each(home, out, add_record) : FC_E_NOMEM;
     if (err == FC_OK && fc_record_file_read(path, &file) == FC_OK) {
@@ -66,7 +66,7 @@ void fc_progress_collect(const struct fc_home *home, const struct fc_charter *ch
                          const struct fc_pending_records *records, const struct fc_hash *subject,
                          struct fc_decision_progress *out)
 {
-    out->certificate = NULL;
+    out->certificate = nullptr;
     out->signatures = 0;
     for (size_t i = 0; i < records->count; i++) {
         const struct fc_pending_record *item = &records->items[i];
@@ -91,7 +91,7 @@ enum fc_err fc_progress_answer(const struct fc_home *home, const struct fc_chart
     size_t found = 0;
     enum fc_err err = fc_pending_records_read(home, &records);
 
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_array(json, "declines");
     for (size_t i = 0; i < count && i < FC_PROGRESS_SUBJECTS_MAX; i++) {
         fc_progress_collect(home, charter, &records, &subjects[i], &progress);
@@ -103,7 +103,7 @@ enum fc_err fc_progress_answer(const struct fc_home *home, const struct fc_chart
 
     fc_json_array(json, "certificates");
     for (size_t i = 0; i < found; i++)
-        fc_json_hex(json, NULL, certificates[i]->bytes.data, certificates[i]->bytes.len);
+        fc_json_hex(json, nullptr, certificates[i]->bytes.data, certificates[i]->bytes.len);
     fc_json_end(json);
     fc_json_end(json);
     fc_pending_records_finish(&records);
@@ -131,7 +131,7 @@ static enum fc_err import_certificate(const struct fc_home *home, const struct f
 void fc_progress_import(const struct fc_home *home, const struct fc_ledger *ledger,
                         const struct fc_json_value *answer, uint64_t now_ms)
 {
-    const struct fc_held *current = fc_ledger_charter(ledger, NULL);
+    const struct fc_held *current = fc_ledger_charter(ledger, nullptr);
     const struct fc_json_value *certificates = fc_json_get(answer, "certificates");
     const struct fc_json_value *declines = fc_json_get(answer, "declines");
     for (size_t i = 0; i < fc_json_count(certificates); i++) {

@@ -23,8 +23,8 @@ uint64_t fc_renewal_due_ms(const struct fc_certificate *certificate)
 
 bool fc_renewals_have_governor(const struct fc_home *home, const struct fc_ledger *ledger)
 {
-    const struct fc_held *charter = fc_ledger_charter(ledger, NULL);
-    struct fc_key_set keys = {0};
+    const struct fc_held *charter = fc_ledger_charter(ledger, nullptr);
+    struct fc_key_set keys = {};
     bool found = false;
     if (charter && fc_key_set_load(home, FC_KEY_GOVERNOR, &keys) != FC_OK)
         keys.count = 0;

@@ -45,15 +45,15 @@ enum fc_err fc_pending_summary_read(const struct fc_home *home, struct fc_pendin
 enum fc_err fc_pending_summary_write(const struct fc_home *home,
                                      const struct fc_pending_summary *summary)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_uint(json, "decisions", summary->decisions);
     fc_json_uint(json, "oldest_ms", summary->oldest_ms);
     fc_json_uint(json, "renewals", summary->renewals);
     fc_json_array(json, "destinations");
     for (uint32_t i = 0; i < summary->destination_count; i++) {
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "name", summary->destinations[i].name);
         fc_json_uint(json, "undelivered", summary->destinations[i].undelivered);
         fc_json_text(json, "error", summary->destinations[i].error);

@@ -22,7 +22,7 @@ void fc_pending_work_finish(struct fc_work *work)
     for (size_t i = 0; i < work->count; i++)
         fc_buf_finish(&work->items[i].bytes);
     free(work->items);
-    *work = (struct fc_work){0};
+    *work = (struct fc_work){};
 }
 
 struct fc_hash fc_work_stable_id(const struct fc_record *record)
@@ -49,7 +49,7 @@ struct fc_hash fc_work_stable_id(const struct fc_record *record)
                    .endpoint_count = granted.endpoint_count}};
     memcpy(application.wanted.endpoints, granted.endpoints, sizeof granted.endpoints);
 
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     struct fc_hash id = record->hash;
     if (fc_application_body(&application, &body) == FC_OK)
         id = fc_record_hash(FC_RECORD_APPLICATION, fc_buf_span(&body));
@@ -64,7 +64,7 @@ bool fc_work_is_decision(const struct fc_work_item *item)
 
 bool fc_work_is_complete(const struct fc_ledger *ledger, const struct fc_work_item *item)
 {
-    const struct fc_held *held = fc_ledger_charter(ledger, NULL);
+    const struct fc_held *held = fc_ledger_charter(ledger, nullptr);
     uint32_t valid = 0;
     if (item->kind != FC_WORK_PARTLY_SIGNED || !held ||
         item->record.signature_count < held->charter.admit)
@@ -111,7 +111,7 @@ static struct fc_work_item *add_item(struct scan *scan, enum fc_work_kind kind,
             FC_OK) {
         fc_buf_finish(&item.bytes);
         record_error(scan, FC_E_NOMEM);
-        return NULL;
+        return nullptr;
     }
 
     /* A record's hash omits its signatures. Hash all bytes, so that a new signature is
@@ -126,7 +126,7 @@ static struct fc_work_item *find_item(const struct scan *scan, const struct fc_h
     for (size_t i = 0; i < scan->work->count; i++)
         if (fc_hash_eq(&scan->work->items[i].record.hash, hash))
             return &scan->work->items[i];
-    return NULL;
+    return nullptr;
 }
 
 static bool has_item(const struct scan *scan, const struct fc_hash *hash)
@@ -140,7 +140,7 @@ static bool has_item(const struct scan *scan, const struct fc_hash *hash)
 static void merge_into_item(struct scan *scan, struct fc_work_item *item,
                             const struct fc_record *record, uint64_t written_ms)
 {
-    struct fc_buf merged = {0};
+    struct fc_buf merged = {};
     struct fc_record parsed;
     const enum fc_err err = fc_cosigned_merge(&item->record, record, &merged);
     const size_t record_len = merged.len;
@@ -293,7 +293,7 @@ static bool read_records(const struct scan *scan, const struct fc_hash_folder *f
 static bool visit_signed(struct scan *scan, const struct fc_hash_folder *folder,
                          const struct fc_hash_file *entry)
 {
-    struct fc_record_file file = {0};
+    struct fc_record_file file = {};
     bool keep = true;
     if (read_records(scan, folder, entry, &file))
         keep = collect_signed(scan, &file, entry->written_ms);
@@ -304,7 +304,7 @@ static bool visit_signed(struct scan *scan, const struct fc_hash_folder *folder,
 static bool visit_application(struct scan *scan, const struct fc_hash_folder *folder,
                               const struct fc_hash_file *entry)
 {
-    struct fc_record_file file = {0};
+    struct fc_record_file file = {};
     bool keep = true;
     const bool is_readable = read_records(scan, folder, entry, &file);
     if (is_readable && file.records[0].type == FC_RECORD_APPLICATION)
@@ -330,7 +330,7 @@ static bool visit_finished(struct scan *scan, const struct fc_hash_folder *folde
     add_item(scan, FC_WORK_FINISHED, fc_span_str(""), &held->record, entry->written_ms);
     const struct fc_held *carry = held->record.type == FC_RECORD_CHARTER
                                       ? fc_ledger_carry(scan->ledger, held->charter.version)
-                                      : NULL;
+                                      : nullptr;
     if (carry)
         add_item(scan, FC_WORK_FINISHED, fc_span_str(""), &carry->record, entry->written_ms);
     return true;
@@ -393,7 +393,7 @@ enum fc_err fc_work_collect(const struct fc_home *home, const struct fc_ledger *
                             uint64_t now_ms, struct fc_work *out)
 {
     struct scan scan = {home, ledger, now_ms, out, FC_OK};
-    *out = (struct fc_work){0};
+    *out = (struct fc_work){};
 
     /* Signed records come first: an application is left out if its certificate is being signed. */
     scan_folder(&scan, &fc_folder_applications, visit_signed);
@@ -404,10 +404,10 @@ enum fc_err fc_work_collect(const struct fc_home *home, const struct fc_ledger *
 
     /* The remaining folders are only cleaned up. */
     scan_folder(&scan, &fc_folder_receipts, visit_receipt);
-    scan_folder(&scan, &fc_folder_dropped, NULL);
-    scan_folder(&scan, &fc_folder_declines, NULL);
-    scan_folder(&scan, &fc_folder_contacts, NULL);
-    scan_folder(&scan, &fc_folder_continuations, NULL);
+    scan_folder(&scan, &fc_folder_dropped, nullptr);
+    scan_folder(&scan, &fc_folder_declines, nullptr);
+    scan_folder(&scan, &fc_folder_contacts, nullptr);
+    scan_folder(&scan, &fc_folder_continuations, nullptr);
     fc_contacts_prune(home, ledger);
 
     if (out->count > 1)

@@ -20,8 +20,8 @@ enum { DAMAGED_TO_LOG = 10 }; /* per view; status counts them all */
 
 enum fc_err fc_opened_totals_get(struct fc_replica *view, struct fc_opened_totals *out)
 {
-    const struct fc_note_key key = fc_note_key(FC_OPENED_TOTALS, NULL, NULL);
-    struct fc_buf row = {0};
+    const struct fc_note_key key = fc_note_key(FC_OPENED_TOTALS, nullptr, nullptr);
+    struct fc_buf row = {};
     struct fc_unpack in;
     enum fc_err err = fc_note_get(view, &key, &row);
     fc_unpack_init(&in, fc_buf_span(&row));
@@ -36,8 +36,8 @@ enum fc_err fc_opened_totals_get(struct fc_replica *view, struct fc_opened_total
 
 enum fc_err fc_opened_totals_put(struct fc_replica *view, const struct fc_opened_totals *totals)
 {
-    const struct fc_note_key key = fc_note_key(FC_OPENED_TOTALS, NULL, NULL);
-    struct fc_buf row = {0};
+    const struct fc_note_key key = fc_note_key(FC_OPENED_TOTALS, nullptr, nullptr);
+    struct fc_buf row = {};
     fc_pack_array(&row, 2);
     fc_pack_uint(&row, totals->damaged);
     fc_pack_uint(&row, totals->waiting);
@@ -206,8 +206,8 @@ static enum fc_err update_group(struct fc_decryptor *decryptor, struct item *ite
     if (is_link_current(item))
         return FC_OK;
 
-    struct fc_restricted_group group = {0};
-    struct fc_error error = {0};
+    struct fc_restricted_group group = {};
+    struct fc_error error = {};
     const struct fc_restricted_place place = {decryptor->participant, item->outer.key};
     enum fc_err err = read_document(decryptor, item);
     if (err == FC_OK) {
@@ -232,9 +232,9 @@ static enum fc_err update_group(struct fc_decryptor *decryptor, struct item *ite
 /* Loads the keys of all of the participant's groups that the view could open. */
 static enum fc_err load_keys(struct fc_decryptor *decryptor)
 {
-    struct fc_note_key key = fc_note_key(FC_OPENED_GROUP, &decryptor->participant, NULL);
+    struct fc_note_key key = fc_note_key(FC_OPENED_GROUP, &decryptor->participant, nullptr);
     const size_t prefix_len = key.len;
-    struct fc_buf buf = {0};
+    struct fc_buf buf = {};
     struct fc_opened_link link;
     enum fc_err err = FC_OK;
     while (err == FC_OK && decryptor->keys.len / sizeof(struct fc_group_key) < FC_OPENER_KEYS_MAX) {
@@ -276,7 +276,7 @@ static enum fc_err apply_blocks(struct fc_decryptor *decryptor, struct item *ite
 static enum fc_err open_offer(struct fc_decryptor *decryptor, struct item *item,
                               struct fc_restricted_opened *opened)
 {
-    struct fc_error error = {0};
+    struct fc_error error = {};
     const struct fc_restricted_place place = {decryptor->participant, item->outer.key};
     enum fc_err err = decryptor->keys_loaded || !item->exists ? FC_OK : load_keys(decryptor);
     size_t key_count = decryptor->keys.len / sizeof(struct fc_group_key);
@@ -380,8 +380,8 @@ static enum fc_err store_offer(struct fc_decryptor *decryptor, const struct item
 static enum fc_err promote_claim(struct fc_decryptor *decryptor,
                                  const struct fc_hash *real_key_hash, bool *shown)
 {
-    struct item item = {0};
-    struct fc_restricted_opened opened = {0};
+    struct item item = {};
+    struct fc_restricted_opened opened = {};
     struct fc_hash vacated_key = {{0}};
     enum fc_err err = fc_opened_first_claim(decryptor->view, &decryptor->participant, real_key_hash,
                                             &item.key_hash);
@@ -425,8 +425,8 @@ static enum fc_err update_offer(struct fc_decryptor *decryptor, struct item *ite
     if (is_current && !was_read && !should_retry)
         return FC_OK;
 
-    struct fc_restricted_opened opened = {0};
-    struct fc_buf buf = {0};
+    struct fc_restricted_opened opened = {};
+    struct fc_buf buf = {};
     struct fc_hash vacated_key = {{0}};
     /* Reuse the view's plain text if it has one, and otherwise decrypt. */
     enum fc_err err = FC_E_MISSING;

@@ -37,7 +37,7 @@ enum { PROGRESS_FIELDS = 7 };
 static enum fc_err load_progress(struct fc_replica *view, const struct fc_note_key *key,
                                  struct progress *out)
 {
-    struct fc_buf row = {0};
+    struct fc_buf row = {};
     struct fc_unpack in;
     *out = (struct progress){.phase = PHASE_IDLE};
     enum fc_err err = fc_note_get(view, key, &row);
@@ -60,7 +60,7 @@ static enum fc_err load_progress(struct fc_replica *view, const struct fc_note_k
 static enum fc_err save_progress(struct fc_replica *view, const struct fc_note_key *key,
                                  const struct progress *progress)
 {
-    struct fc_buf row = {0};
+    struct fc_buf row = {};
     /* Generation 0 means that the source no longer has the feed. */
     if (progress->phase == PHASE_IDLE && progress->stamp.generation == 0)
         return fc_note_delete(view, key);
@@ -147,7 +147,7 @@ static enum fc_err next_entry(struct fc_view_slice *slice, struct progress *prog
     case PHASE_DELETED:
         if (progress->since == 0)
             return FC_E_MISSING; /* in a full pass, `recheck` finds what was deleted */
-        return next_change(slice, progress, NULL);
+        return next_change(slice, progress, nullptr);
     case PHASE_WAITING:
         return next_note(slice, progress, FC_OPENED_WAITING);
     case PHASE_KNOWN_GROUPS:
@@ -190,7 +190,7 @@ static enum fc_err step_pass(struct fc_view_slice *slice, struct progress *progr
     progress->phase++;
     if (progress->phase == PHASE_END)
         progress->phase = PHASE_IDLE;
-    progress->cursor = (struct fc_change_cursor){0};
+    progress->cursor = (struct fc_change_cursor){};
     return FC_OK;
 }
 
@@ -203,7 +203,7 @@ enum fc_err fc_feed_pass_run(struct fc_view_slice *slice, const struct fc_hash *
                              const struct fc_feed_stamp *current)
 {
     struct fc_decryptor *opener = &slice->decryptor;
-    const struct fc_note_key key = fc_note_key(FC_OPENED_PROGRESS, participant, NULL);
+    const struct fc_note_key key = fc_note_key(FC_OPENED_PROGRESS, participant, nullptr);
     struct progress progress;
     enum fc_err err = load_progress(opener->view, &key, &progress);
     if (err != FC_OK || has_reached(&progress, current))

@@ -31,7 +31,7 @@ static struct fc_watched_feed *find_or_insert(struct fc_feed_watch *watch,
     if (index < watch->count && fc_hash_eq(&watch->feeds[index].participant, participant))
         return &watch->feeds[index];
     if (!fc_list_room(watch->feeds, watch->count, watch->cap))
-        return NULL;
+        return nullptr;
     memmove(watch->feeds + index + 1, watch->feeds + index,
             (watch->count - index) * sizeof *watch->feeds);
     watch->count++;
@@ -73,7 +73,7 @@ static enum fc_err refresh_stamp(struct fc_feed_watch *watch, struct fc_watched_
         feed->changed_round = ++watch->round;
     } else if (!feed->needs_search || !continues) {
         feed->since = continues ? feed->stamp.version : 0;
-        feed->cursor = (struct fc_change_cursor){0};
+        feed->cursor = (struct fc_change_cursor){};
         set_needs_search(watch, feed, true);
     } else if (feed->since == 0) {
         /* A search of all entries runs in key order and may miss new ones. Keep the old stamp, so
@@ -114,7 +114,7 @@ static enum fc_err append_feed_id(void *ids, const struct fc_arrival *arrival)
  * before. */
 static enum fc_err follow_arrivals(struct fc_feed_watch *watch, bool is_new_log)
 {
-    struct fc_buf ids = {0};
+    struct fc_buf ids = {};
     enum fc_err err;
     if (is_new_log)
         err = fc_derived_source_feeds(watch->source, &ids);

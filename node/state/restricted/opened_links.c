@@ -26,7 +26,7 @@ enum fc_err fc_opened_link_get(struct fc_replica *view, const struct fc_note_key
 enum fc_err fc_opened_link_put(struct fc_replica *view, const struct fc_note_key *key,
                                const struct fc_opened_link *link)
 {
-    struct fc_buf row = {0};
+    struct fc_buf row = {};
     if (link->state == FC_OPENED_NONE)
         return fc_note_delete(view, key);
 
@@ -68,10 +68,10 @@ enum fc_err fc_opened_first_claim(struct fc_replica *view, const struct fc_hash 
 static enum fc_err read_offer_link(struct fc_replica *view, const struct fc_hash *participant,
                                    const struct fc_hash *outer_key_hash, struct fc_opened_link *out)
 {
-    struct fc_buf buf = {0};
+    struct fc_buf buf = {};
     struct fc_note_key key = fc_note_key(FC_OPENED_OFFER, participant, outer_key_hash);
     enum fc_err err = fc_opened_link_get(view, &key, &buf, out);
-    out->group_keys = (struct fc_span){0}; /* it points into `buf` */
+    out->group_keys = (struct fc_span){}; /* it points into `buf` */
     fc_buf_finish(&buf);
     return err == FC_OK && out->state != FC_OPENED_DECRYPTED ? FC_E_MISSING : err;
 }
@@ -82,7 +82,7 @@ enum fc_err fc_opened_find_outer(struct fc_replica *view, struct fc_replica *sou
                                  struct fc_hash *outer_key_hash)
 {
     struct fc_opened_link link;
-    struct fc_buf buf = {0};
+    struct fc_buf buf = {};
     struct fc_entry outer;
     enum fc_err err = fc_opened_first_claim(view, participant, real_key_hash, outer_key_hash);
     if (err == FC_OK)

@@ -48,7 +48,7 @@ static void poll_keys(struct fc_private_views *views)
 static struct fc_private_view *next_view(const struct fc_private_views *views, uint64_t now_us,
                                          size_t *index)
 {
-    struct fc_private_view *first = NULL;
+    struct fc_private_view *first = nullptr;
     for (size_t i = 0; i < views->count; i++) {
         size_t position = (views->turn + i) % views->count;
         struct fc_private_view *view = views->list[position];

@@ -23,8 +23,8 @@ static void make_name(const struct fc_hash *participant, const struct fc_key *pu
 
 static char *key_file_path(const struct fc_home *home, const char *name)
 {
-    char *path = NULL;
-    return asprintf(&path, "%s/keys/" PREFIX "%s" SUFFIX, home->path, name) < 0 ? NULL : path;
+    char *path = nullptr;
+    return asprintf(&path, "%s/keys/" PREFIX "%s" SUFFIX, home->path, name) < 0 ? nullptr : path;
 }
 
 char *fc_reading_key_path(const struct fc_home *home, const struct fc_hash *participant,
@@ -38,10 +38,10 @@ char *fc_reading_key_path(const struct fc_home *home, const struct fc_hash *part
 /* Fills in the rest of a key whose participant and name are set. */
 static enum fc_err open_named(const struct fc_home *home, struct fc_reading_key *key)
 {
-    struct fc_keyfile file = {0};
+    struct fc_keyfile file = {};
     char name[FC_READING_KEY_NAME_BYTES];
     char *path = key_file_path(home, key->name);
-    enum fc_err err = path ? fc_keyfile_open(path, fc_span(NULL, 0), &file) : FC_E_NOMEM;
+    enum fc_err err = path ? fc_keyfile_open(path, fc_span(nullptr, 0), &file) : FC_E_NOMEM;
     if (err == FC_OK) {
         make_name(&key->participant, &file.public_key, name);
         err = file.kind == FC_KEY_READING && strcmp(name, key->name) == 0 ? FC_OK : FC_E_FORMAT;
@@ -75,7 +75,7 @@ static bool parse_file_name(const char *file, struct fc_reading_key *key)
         strcmp(file + NAME_END, SUFFIX) != 0) {
         return false;
     }
-    *key = (struct fc_reading_key){0};
+    *key = (struct fc_reading_key){};
     memcpy(key->name, file + NAME_START, NAME_END - NAME_START);
     return fc_span_unhex(fc_span(file + NAME_START, ID_DIGITS), key->participant.b,
                          sizeof key->participant.b);
@@ -104,7 +104,7 @@ static enum fc_err list_names(const struct fc_home *home, const struct fc_hash *
 enum fc_err fc_reading_keys_load(const struct fc_home *home, const struct fc_hash *participant,
                                  struct fc_reading_keys *out)
 {
-    struct fc_buf names = {0};
+    struct fc_buf names = {};
     enum fc_err err = list_names(home, participant, &names);
     size_t count = names.len / sizeof *out->list;
 
@@ -130,7 +130,7 @@ void fc_reading_keys_finish(struct fc_reading_keys *keys)
     if (keys->list)
         fc_wipe(keys->list, keys->count * sizeof *keys->list);
     free(keys->list);
-    *keys = (struct fc_reading_keys){0};
+    *keys = (struct fc_reading_keys){};
 }
 
 uint64_t fc_reading_keys_stamp(const struct fc_home *home)
@@ -156,13 +156,13 @@ enum fc_err fc_reading_key_create(const struct fc_home *home, const struct fc_ha
 {
     uint8_t seed[32];
     struct fc_box_key secret;
-    char *path = NULL;
+    char *path = nullptr;
     enum fc_err err = fc_entropy_fill(seed, sizeof seed);
     if (err == FC_OK) {
         fc_box_key_from_seed(seed, &secret, public_key);
         path = fc_reading_key_path(home, participant, public_key);
         if (path)
-            err = fc_keyfile_create(path, FC_KEY_READING, seed, fc_span(NULL, 0), public_key);
+            err = fc_keyfile_create(path, FC_KEY_READING, seed, fc_span(nullptr, 0), public_key);
         else
             err = FC_E_NOMEM;
     }

@@ -41,7 +41,7 @@ static enum fc_err acquire_view(struct fc_private_snapshot *snapshot, struct fc_
     view->last_read = ++views->reads; /* the least recently read view is closed first */
     /* Reuse a spare reader if there is one; otherwise begin_reading opens one. */
     snapshot->readers[snapshot->count] =
-        view->spare_count > 0 ? view->spare[--view->spare_count] : NULL;
+        view->spare_count > 0 ? view->spare[--view->spare_count] : nullptr;
     snapshot->held[snapshot->count++] = view;
     return FC_OK;
 }
@@ -115,7 +115,7 @@ void fc_private_snapshot_end(struct fc_private_snapshot *snapshot)
         view->users--;
     }
     pthread_mutex_unlock(&snapshot->owner->mutex);
-    *snapshot = (struct fc_private_snapshot){0};
+    *snapshot = (struct fc_private_snapshot){};
 }
 
 void fc_private_snapshot_report_damage(struct fc_private_snapshot *snapshot, size_t index)

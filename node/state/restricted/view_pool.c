@@ -20,8 +20,8 @@ enum { FIRST_MAP_BYTES = 16 * 1024 * 1024 };
  * the folder of all views. */
 static char *view_path(const struct fc_home *home, const char *name)
 {
-    char *path = NULL;
-    return asprintf(&path, "%s/views/%s", home->path, name) < 0 ? NULL : path;
+    char *path = nullptr;
+    return asprintf(&path, "%s/views/%s", home->path, name) < 0 ? nullptr : path;
 }
 
 static bool is_absent(const char *path)
@@ -41,7 +41,7 @@ static enum fc_err remove_files(const struct fc_home *home, const char *name)
 
 bool fc_view_pool_has_key_file(const struct fc_home *home, const char *name)
 {
-    char *path = NULL;
+    char *path = nullptr;
     if (asprintf(&path, "%s/keys/reading-%s.key", home->path, name) < 0)
         return true;
     bool absent = is_absent(path);
@@ -51,7 +51,7 @@ bool fc_view_pool_has_key_file(const struct fc_home *home, const char *name)
 
 enum fc_err fc_private_views_delete_orphans(const struct fc_home *home)
 {
-    struct fc_directory views = {0};
+    struct fc_directory views = {};
     char *path = view_path(home, "");
     enum fc_err err = path ? fc_directory_list_if_any(path, "*", &views) : FC_E_NOMEM;
     for (size_t i = 0; i < views.count; i++) {
@@ -80,8 +80,8 @@ static void close_view(struct fc_private_views *views, struct fc_private_view *v
         fc_reader_close(view->spare[--view->spare_count]);
     fc_readers_destroy(view->readers);
     fc_replica_close(view->replica);
-    view->readers = NULL;
-    view->replica = NULL;
+    view->readers = nullptr;
+    view->replica = nullptr;
     views->open_count--;
 }
 
@@ -90,7 +90,7 @@ static void close_view(struct fc_private_views *views, struct fc_private_view *v
 static void evict_unused_views(struct fc_private_views *views)
 {
     while (views->open_count >= FC_PRIVATE_VIEWS_OPEN_MAX) {
-        struct fc_private_view *oldest = NULL;
+        struct fc_private_view *oldest = nullptr;
         for (size_t i = 0; i < views->count; i++) {
             struct fc_private_view *view = views->list[i];
             if (view->replica && view->users == 0 &&
@@ -197,7 +197,7 @@ void fc_view_pool_check_directories(struct fc_private_views *views)
     pthread_mutex_lock(&views->mutex);
     for (size_t i = 0; i < views->count; i++) {
         struct fc_private_view *view = views->list[i];
-        char *path = view->replica ? view_path(views->home, view->key.name) : NULL;
+        char *path = view->replica ? view_path(views->home, view->key.name) : nullptr;
         if (is_absent(path))
             view->damaged = true;
         free(path);
@@ -256,7 +256,7 @@ static enum fc_err ensure_view(struct fc_private_views *views, const struct fc_r
 enum fc_err fc_view_pool_load_keys(struct fc_private_views *views)
 {
     struct fc_reading_keys keys;
-    enum fc_err err = fc_reading_keys_load(views->home, NULL, &keys);
+    enum fc_err err = fc_reading_keys_load(views->home, nullptr, &keys);
     if (err != FC_OK)
         return err;
 
@@ -310,7 +310,7 @@ enum fc_err fc_private_views_create(const struct fc_home *home, struct fc_replic
     views->home = home;
     views->federation = fc_replica_federation(source);
     views->watch.source = source;
-    (void)pthread_mutex_init(&views->mutex, NULL); /* cannot fail with default attributes */
+    (void)pthread_mutex_init(&views->mutex, nullptr); /* cannot fail with default attributes */
     return FC_OK;
 }
 

@@ -74,7 +74,7 @@ enum fc_err fc_view_read_counts(struct fc_private_view *view)
 static enum fc_err watch_followed_feeds(struct fc_private_views *views,
                                         struct fc_private_view *view)
 {
-    struct fc_note_key key = fc_note_key(FC_OPENED_PROGRESS, NULL, NULL);
+    struct fc_note_key key = fc_note_key(FC_OPENED_PROGRESS, nullptr, nullptr);
     /* The view has a bookkeeping row ("note") of kind FC_OPENED_PROGRESS for each such feed. The
      * row's key is one byte for the kind, followed by the participant's id. */
     enum fc_err err = fc_note_next(view->replica, 1, &key);
@@ -214,7 +214,7 @@ static bool is_past_deadline(void *deadline_us)
 static enum fc_err update_offers(struct fc_private_views *views, struct fc_private_view *view,
                                  uint64_t deadline_us)
 {
-    struct fc_offer_batch batch = {0};
+    struct fc_offer_batch batch = {};
     enum fc_err err = fc_offer_batch_compute(&batch, view->replica, &fc_issuer_checks,
                                              is_past_deadline, &deadline_us);
     if (err == FC_OK)
@@ -260,7 +260,7 @@ static enum fc_err reset_damaged_view(struct fc_private_views *views, struct fc_
         fc_log_say(views->log, FC_LOG_WARNING, "views/%s is damaged or missing: rebuilding it",
                    view->key.name);
     view->followed_round = view->cycle_round = view->entries = 0;
-    view->totals = (struct fc_opened_totals){0};
+    view->totals = (struct fc_opened_totals){};
     view->damaged = false;
     return FC_OK;
 }

@@ -11,12 +11,12 @@
 static enum fc_err find_key_name(const struct fc_home *home, const struct fc_key *feed_key,
                                  char name[FC_HOME_NAME_BYTES_MAX + 1])
 {
-    char **names = NULL;
+    char **names = nullptr;
     size_t count = 0;
     enum fc_err err = fc_home_keys(home, "feed", &names, &count);
     for (size_t i = 0; i < count && err == FC_OK && !name[0]; i++) {
         struct fc_keyfile key;
-        char *path = NULL;
+        char *path = nullptr;
         err = fc_home_key_path(home, "feed", names[i], &path);
         if (err == FC_OK && fc_keyfile_read(path, &key) == FC_OK) {
             if (fc_key_eq(&key.public_key, feed_key))
@@ -33,11 +33,11 @@ static enum fc_err find_key_name(const struct fc_home *home, const struct fc_key
  * key, and is empty for the operator's. */
 static enum fc_err filter_by_key_name(const struct fc_home *home, struct fc_feed_sources *sources)
 {
-    struct fc_config *config = NULL;
+    struct fc_config *config = nullptr;
     size_t kept = 0;
     if (sources->count == 0)
         return FC_OK;
-    enum fc_err err = fc_config_load(home, &config, NULL);
+    enum fc_err err = fc_config_load(home, &config, nullptr);
     for (size_t i = 0; i < sources->count && err == FC_OK; i++) {
         const char *as = sources->list[i].as;
         if (strcmp(as[0] ? as : config->operator_name, sources->key_name) == 0)
@@ -100,5 +100,5 @@ const struct fc_source *fc_feed_sources_owner(const struct fc_feed_sources *sour
             return &sources->list[i];
         }
     }
-    return NULL;
+    return nullptr;
 }

@@ -16,13 +16,13 @@ bool fc_source_is_list(const struct fc_source *source)
 static const char *optional_text(const struct fc_json_value *file, const char *name)
 {
     const char *text = fc_json_get_text(file, name);
-    return text && text[0] ? text : NULL;
+    return text && text[0] ? text : nullptr;
 }
 
 enum fc_err fc_list_settings_read(const struct fc_home *home, const char *source,
                                   struct fc_stored_list_settings *out)
 {
-    *out = (struct fc_stored_list_settings){0};
+    *out = (struct fc_stored_list_settings){};
     const enum fc_err err =
         fc_state_file_load(fc_source_path(home, source, file_name), FILE_BYTES_MAX, &out->file);
     if (err != FC_OK)
@@ -39,14 +39,14 @@ enum fc_err fc_list_settings_read(const struct fc_home *home, const char *source
 void fc_list_settings_finish(struct fc_stored_list_settings *stored)
 {
     fc_json_free(stored->file);
-    *stored = (struct fc_stored_list_settings){0};
+    *stored = (struct fc_stored_list_settings){};
 }
 
 enum fc_err fc_list_settings_write(const struct fc_home *home, const char *source,
                                    const struct fc_list_settings *settings)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "name", settings->mapping);
     fc_json_text(json, "program", settings->program);
     fc_json_text(json, "base", settings->base);

@@ -8,23 +8,23 @@ void fc_source_missing_json(struct fc_json *json, char *const *keys, size_t coun
                             const char *reason)
 {
     fc_json_uint(json, "missing", count);
-    fc_json_text(json, "missing_reason", count > 0 ? reason : NULL);
+    fc_json_text(json, "missing_reason", count > 0 ? reason : nullptr);
     fc_json_array(json, "missing_entries");
     for (size_t i = 0; i < count && i < KEYS_REPORTED; i++)
-        fc_json_text(json, NULL, keys[i]);
+        fc_json_text(json, nullptr, keys[i]);
     fc_json_end(json);
 }
 
 void fc_source_missing_print(const struct fc_home *home, const struct fc_source *source,
                              const char *prefix, FILE *out)
 {
-    struct fc_json_value *report = NULL;
+    struct fc_json_value *report = nullptr;
     uint64_t count = source->counts.missing;
     if (count == 0)
         return;
 
     if (fc_source_load_report(home, source->name, &report) != FC_OK)
-        report = NULL;
+        report = nullptr;
     const struct fc_json_value *last = fc_json_at(fc_json_get(report, "harvests"), 0);
     const struct fc_json_value *keys = fc_json_get(last, "missing_entries");
     const char *reason = fc_json_get_text(last, "missing_reason");

@@ -35,7 +35,7 @@ enum fc_err fc_source_keys_write(const struct fc_home *home, const char *name, c
 enum fc_err fc_source_keys_copy(const struct fc_home *from, const struct fc_home *to,
                                 const char *name, const char *file)
 {
-    struct fc_buf keys = {0};
+    struct fc_buf keys = {};
     enum fc_err err = fc_source_keys_read(from, name, file, &keys);
     if (err == FC_OK && keys.len > 0)
         err = fc_source_keys_write(to, name, file, fc_buf_span(&keys));
@@ -85,8 +85,8 @@ enum fc_err fc_source_participant(const struct fc_home *home, const struct fc_so
     if (source->as[0])
         return find_participant(home, source->as, ledger, id);
 
-    struct fc_config *config = NULL;
-    enum fc_err err = fc_config_load(home, &config, NULL);
+    struct fc_config *config = nullptr;
+    enum fc_err err = fc_config_load(home, &config, nullptr);
     if (err == FC_OK)
         err = find_participant(home, config->operator_name, ledger, id);
     fc_config_free(config);

@@ -28,11 +28,11 @@ enum fc_err fc_source_read_report(const struct fc_home *home, const char *name, 
 enum fc_err fc_source_load_report(const struct fc_home *home, const char *name,
                                   struct fc_json_value **report)
 {
-    struct fc_buf text = {0};
-    *report = NULL;
+    struct fc_buf text = {};
+    *report = nullptr;
     enum fc_err err = fc_source_read_report(home, name, &text);
     if (err == FC_OK)
-        err = fc_json_parse(fc_buf_span(&text), report, NULL);
+        err = fc_json_parse(fc_buf_span(&text), report, nullptr);
     fc_buf_finish(&text);
     return err;
 }
@@ -48,16 +48,16 @@ static enum fc_err put_counts(struct fc_json *json, const struct fc_json_value *
                               bool *erased)
 {
     const struct fc_json_value *value;
-    void *cursor = NULL;
+    void *cursor = nullptr;
     bool had_items = false;
     enum fc_err err = FC_OK;
 
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     while (err == FC_OK) {
         const char *key = fc_json_next(harvest, &cursor, &value);
         if (!key)
             break;
-        struct fc_buf text = {0};
+        struct fc_buf text = {};
         if (fc_json_kind(value) != FC_JSON_ARRAY) {
             err = fc_json_dump(value, &text);
             fc_json_made(json, key, fc_buf_span(&text)); /* inserts serialised JSON */
@@ -87,11 +87,11 @@ enum fc_err fc_source_add_report(const struct fc_home *home, const char *name,
         err = FC_OK;
 
     const struct fc_json_value *list = fc_json_get(value, "harvests");
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_array(json, "harvests");
-    fc_json_made(json, NULL, harvest); /* inserts serialised JSON */
+    fc_json_made(json, nullptr, harvest); /* inserts serialised JSON */
     for (size_t i = 0; i < fc_json_count(list) && i < FC_SOURCE_REPORTS - 1 && err == FC_OK; i++)
-        err = put_counts(json, fc_json_at(list, i), NULL);
+        err = put_counts(json, fc_json_at(list, i), nullptr);
     fc_json_end(json);
     fc_json_end(json);
     fc_json_free(value);
@@ -116,7 +116,7 @@ enum fc_err fc_source_erase_report(const struct fc_home *home, const char *name,
 
     const struct fc_json_value *list = fc_json_get(value, "harvests");
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_array(json, "harvests");
     for (size_t i = 0; i < fc_json_count(list) && err == FC_OK; i++)
         err = put_counts(json, fc_json_at(list, i), changed);

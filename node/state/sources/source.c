@@ -68,7 +68,7 @@ const char *fc_source_group(const struct fc_source *source)
 {
     bool uses_group =
         source->access == FC_SOURCE_FILTERED || source->access == FC_SOURCE_RESTRICTED;
-    return uses_group && source->group[0] ? source->group : NULL;
+    return uses_group && source->group[0] ? source->group : nullptr;
 }
 
 bool fc_source_publishes_all(const struct fc_source *source)
@@ -118,7 +118,7 @@ void fc_source_confirm_audience(struct fc_source *source, bool is_public)
 char *fc_source_path(const struct fc_home *home, const char *name, const char *file)
 {
     char *path;
-    return asprintf(&path, "%s/sources/%s/%s", home->path, name, file) < 0 ? NULL : path;
+    return asprintf(&path, "%s/sources/%s/%s", home->path, name, file) < 0 ? nullptr : path;
 }
 
 /* -- files ------------------------------------------------------------------------------------- */
@@ -209,7 +209,7 @@ static void write_restored(struct fc_json *json, const struct fc_source_restored
 
 static void read_restored(const struct fc_json_value *value, struct fc_source_restored *restored)
 {
-    restored->needs_check = value != NULL;
+    restored->needs_check = value != nullptr;
     restored->resumes_itself = fc_json_as_bool(fc_json_get(value, "resumes_itself"));
     restored->named_risks = (unsigned)(fc_state_file_number(value, "named") & FC_RISKS_ALL);
     restored->accepted_risks = (unsigned)(fc_state_file_number(value, "accepted") & FC_RISKS_ALL);
@@ -233,7 +233,7 @@ enum fc_err fc_source_write(const struct fc_home *home, const struct fc_source *
         return err;
 
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "url", source->url);
     fc_json_text(json, "catalogue", source->catalogue);
     write_kind(json, source);
@@ -333,7 +333,7 @@ static enum fc_err read_configuration(const struct fc_home *home, struct fc_sour
 enum fc_err fc_source_write_state(const struct fc_home *home, const struct fc_source *source)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_uint(json, "started_ms", source->started_ms);
     fc_json_uint(json, "ended_ms", source->ended_ms);
     fc_json_uint(json, "good_ms", source->last_good_ms);
@@ -431,7 +431,7 @@ static enum fc_err load_source(const struct fc_home *home, const char *name,
 enum fc_err fc_source_list(const struct fc_home *home, struct fc_source **sources, size_t *count)
 {
     struct fc_directory folders;
-    struct fc_source *list = NULL;
+    struct fc_source *list = nullptr;
     enum fc_err err = fc_home_list(home, "sources", "*", &folders);
     *count = 0;
     for (size_t i = 0, cap = 0; i < folders.count && err == FC_OK; i++) {
@@ -448,7 +448,7 @@ enum fc_err fc_source_list(const struct fc_home *home, struct fc_source **source
     fc_directory_finish(&folders);
     if (err != FC_OK) {
         free(list);
-        list = NULL;
+        list = nullptr;
         *count = 0;
     }
     *sources = list;

@@ -18,14 +18,14 @@ const char *fc_source_warning(const struct fc_source *source, char out[FC_SOURCE
              "new ones are held back. Say who may read them: \"fedcat source add %s\" with "
              "--public, --for GROUP or --no-public",
              source->name);
-    return source->access == FC_SOURCE_UNCONFIRMED ? out : NULL;
+    return source->access == FC_SOURCE_UNCONFIRMED ? out : nullptr;
 }
 
 const char *fc_source_exposure_text(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES])
 {
     char key[FC_URL_BYTES];
     if (!source->url_key[0] || strcmp(fc_source_exposed_key(source, key), source->url_key) != 0)
-        return NULL;
+        return nullptr;
     snprintf(out, FC_SOURCE_TEXT_BYTES,
              "the API key in its URL has been published, and cannot be recalled. Replace the key "
              "at the portal, and give the URL with the new one to \"fedcat source add\"");
@@ -45,7 +45,7 @@ const char *fc_source_pause_text(const struct fc_source *source,
 {
     const struct fc_source_restored *restored = &source->restored;
     if (!restored->pause_reason[0])
-        return NULL;
+        return nullptr;
     snprintf(out, FC_SOURCE_PAUSE_TEXT_BYTES,
              "paused after the restore, because %s. %sSee what it would do with \"fedcat source "
              "run %s --dry-run\". Then restrict it with \"source add %s --for GROUP\", remove it, "
@@ -73,7 +73,7 @@ const char *fc_source_held_back_text(const struct fc_source *source, char out[FC
     const bool held_back_any = counts->held_back + counts->reduced > 0;
     const bool holds_back =
         source->access == FC_SOURCE_FILTERED || source->access == FC_SOURCE_UNCONFIRMED;
-    return holds_back && held_back_any ? out : NULL;
+    return holds_back && held_back_any ? out : nullptr;
 }
 
 const char *fc_source_excluded_text(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES])
@@ -83,7 +83,7 @@ const char *fc_source_excluded_text(const struct fc_source *source, char out[FC_
              " deleted by hand, and not harvested again. To undo that: fedcat source run "
              "%s --take-over",
              source->counts.excluded, source->name);
-    return source->counts.excluded > 0 ? out : NULL;
+    return source->counts.excluded > 0 ? out : nullptr;
 }
 
 static void put_members(struct fc_json *json, const struct fc_source *source)
@@ -94,13 +94,13 @@ static void put_members(struct fc_json *json, const struct fc_source *source)
     fc_json_text(json, "catalogue", fc_source_display_url(source->catalogue, url));
     fc_json_text(json, "access", access_names[source->access]);
     fc_json_text(json, "warning", fc_source_warning(source, warning));
-    fc_json_text(json, "as", source->as[0] ? source->as : NULL);
+    fc_json_text(json, "as", source->as[0] ? source->as : nullptr);
     fc_json_uint(json, "every_seconds", source->every_ms / 1000);
     fc_json_bool(json, "paused", source->paused);
     if (source->provider_added)
         fc_json_bool(json, "provider_added", true);
     fc_json_text(json, "result", fc_source_outcome_name(source->outcome));
-    fc_json_text(json, "problem", source->text[0] ? source->text : NULL);
+    fc_json_text(json, "problem", source->text[0] ? source->text : nullptr);
     fc_json_uint(json, "failures", source->failures);
     fc_json_time(json, "reading_since", source->is_harvesting ? source->started_ms : 0);
     fc_json_time(json, "last", source->ended_ms);

@@ -31,7 +31,7 @@ static void decode_login(struct fc_span login, struct fc_buf *out)
         if (byte == '%' && i + 2 < login.len && isxdigit(login.data[i + 1]) &&
             isxdigit(login.data[i + 2])) {
             const char digits[] = {(char)login.data[i + 1], (char)login.data[i + 2], '\0'};
-            byte = (uint8_t)strtoul(digits, NULL, 16);
+            byte = (uint8_t)strtoul(digits, nullptr, 16);
             i += 2;
         }
         fc_buf_append(out, &byte, 1);
@@ -43,7 +43,7 @@ static void decode_login(struct fc_span login, struct fc_buf *out)
 enum fc_err fc_url_credentials_extract(char *url, char header[FC_LOGIN_BYTES])
 {
     struct fc_span login = fc_url_credentials_find(url);
-    struct fc_buf plain = {0}, encoded = {0};
+    struct fc_buf plain = {}, encoded = {};
     if (!login.data)
         return FC_OK;
     decode_login(login, &plain);

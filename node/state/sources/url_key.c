@@ -42,7 +42,7 @@ static bool ends_with_one_of(struct fc_span name, const char *const *endings)
 static bool is_secret(const struct fc_url_parameter *parameter)
 {
     static const char *const names[] = {"key",   "auth",  "sig",   "pass",   "pwd",    "jwt",
-                                        "appid", "wskey", "rlkey", "bearer", "ticket", NULL};
+                                        "appid", "wskey", "rlkey", "bearer", "ticket", nullptr};
     static const char *const endings[] = {
         "token",         "secret",      "password",     "passwd",         "passcode",
         "signature",     "credential",  "sessionid",    "credentials",    "accesskeyid",
@@ -50,9 +50,9 @@ static bool is_secret(const struct fc_url_parameter *parameter)
         "authkey",       "secretkey",   "userkey",      "clientkey",      "servicekey",
         "privatekey",    "consumerkey", "developerkey", "accountkey",     "licensekey",
         "licencekey",    "resourcekey", "securitykey",  "sessionkey",     "subscriptionkey",
-        "sharekey",      "readkey",     "authcode",     "applicationkey", NULL};
+        "sharekey",      "readkey",     "authcode",     "applicationkey", nullptr};
     static const char *const cursors[] = {"pagetoken",       "nexttoken", "continuationtoken",
-                                          "resumptiontoken", "skiptoken", NULL};
+                                          "resumptiontoken", "skiptoken", nullptr};
     char folded[NAME_BYTES];
     const struct fc_span name = fold_name(parameter->name, folded);
     if (parameter->value.len == 0 || ends_with_one_of(name, cursors))
@@ -96,7 +96,7 @@ bool fc_url_key_add(const char *url, const char *key, char out[FC_URL_BYTES])
 /* -- taking it out of a text ------------------------------------------------------------------- */
 
 /* What separates two parameters in a URL, in XML and in JSON. */
-static const char *const ampersands[] = {"&amp;", "&#38;", "&#x26;", "\\u0026", "&", NULL};
+static const char *const ampersands[] = {"&amp;", "&#38;", "&#x26;", "\\u0026", "&", nullptr};
 
 static size_t ampersand_len_at_start(struct fc_span text)
 {
@@ -193,7 +193,7 @@ size_t fc_url_key_scrub(const char *key, uint8_t *text, size_t len)
     for (struct fc_span rest = fc_span_str(key); rest.len > 0 && len > 0;) {
         struct fc_span typed = fc_span_take(&rest, '&');
         const struct fc_span name = fc_span_take(&typed, '=');
-        struct fc_buf decoded = {0};
+        struct fc_buf decoded = {};
         const struct fc_span value =
             fc_percent_decode(typed, false, &decoded) == FC_OK ? fc_buf_span(&decoded) : typed;
         len = remove_parameter(text, len, name, value);

@@ -35,7 +35,7 @@ static const char *state_name(const struct fc_sparql_status *status)
 enum fc_err fc_sparql_status_save(const struct fc_home *home, const struct fc_sparql_status *status)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "state", state_name(status));
     fc_json_text(json, "graph_prefix", status->prefix);
     fc_json_uint(json, "percent", status->percent);
@@ -43,11 +43,11 @@ enum fc_err fc_sparql_status_save(const struct fc_home *home, const struct fc_sp
     fc_json_uint(json, "refused", status->refused);
     fc_json_uint(json, "written", status->written);
     fc_json_uint(json, "failures", status->failures);
-    fc_json_text(json, "error", status->error[0] ? status->error : NULL);
-    fc_json_text(json, "withheld", status->withheld[0] ? status->withheld : NULL);
+    fc_json_text(json, "error", status->error[0] ? status->error : nullptr);
+    fc_json_text(json, "withheld", status->withheld[0] ? status->withheld : nullptr);
     fc_json_array(json, "refusals");
     for (unsigned i = 0; i < status->refusal_count; i++) {
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "key", status->refusals[i].key);
         fc_json_text(json, "reason", status->refusals[i].reason);
         fc_json_end(json);
@@ -70,7 +70,7 @@ static struct fc_json_value *load_status(const struct fc_home *home)
 {
     struct fc_json_value *value;
     enum fc_err err = fc_state_file_load(fc_home_path(home, file_name), FILE_BYTES, &value);
-    return err == FC_OK ? value : NULL;
+    return err == FC_OK ? value : nullptr;
 }
 
 static const char *text_or_empty(const struct fc_json_value *value, const char *key)
@@ -123,7 +123,7 @@ void fc_sparql_status_print(const struct fc_home *home)
 void fc_sparql_status_json(struct fc_json *json, const struct fc_home *home)
 {
     struct fc_json_value *value = load_status(home);
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     if (value && fc_json_dump(value, &bytes) == FC_OK)
         fc_json_made(json, "sparql", fc_buf_span(&bytes)); /* inserts serialised JSON */
     fc_buf_finish(&bytes);

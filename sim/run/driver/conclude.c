@@ -74,7 +74,7 @@ static bool build_overlay(const struct fc_run *run, struct fc_topology *graph)
 static void describe_overlay(struct fc_run *run, struct fc_summary *summary)
 {
     enum { NODES_MAX = 20000, SOURCES = 200 };
-    struct fc_topology graph = {0};
+    struct fc_topology graph = {};
     struct fc_topology_shape shape;
     if (fc_results_link_count(run->results) == 0)
         return;
@@ -181,7 +181,7 @@ static void check_expectations(const struct fc_run *run, struct fc_summary *summ
  * The exception is a run whose initial nodes join one by one (`joins`). */
 static void waive_fault_expectations(struct fc_run *run, struct fc_summary *summary)
 {
-    static const char *const about_faults[] = {"converge", "heal_bytes", "eclipsed", NULL};
+    static const char *const about_faults[] = {"converge", "heal_bytes", "eclipsed", nullptr};
     const struct fc_scenario *scenario = run->scenario;
     const bool joins = scenario->federation.start == FC_START_JOIN;
     /* Also warn if the scenario has bootstrap lists that no newcomer will use. */
@@ -220,7 +220,7 @@ static bool are_all_documents_sent(const struct fc_run *run)
  * contradiction is a bug in the simulator. Any run warns of it, and a probing run fails. */
 static enum fc_err verify_figures(struct fc_run *run, const struct fc_summary *summary)
 {
-    struct fc_error contradiction = {0};
+    struct fc_error contradiction = {};
     bool agree = fc_identities_hold(run->results, summary, &contradiction);
     if (agree && are_all_documents_sent(run))
         agree = fc_identities_floor_holds(run->results, summary, &contradiction);
@@ -245,7 +245,7 @@ static enum fc_err verify_figures(struct fc_run *run, const struct fc_summary *s
 enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_results_cost *start,
                             struct fc_summary *summary)
 {
-    struct fc_results_cost cost = {0};
+    struct fc_results_cost cost = {};
     fc_results_cost_read(&cost, start);
     cost.events = fc_fleet_events(&run->fleet);
     record_links(run);

@@ -69,7 +69,7 @@ void fc_run_network_limits(struct fc_run *run)
 /* Explains why a run measured no deliveries, unless it failed or was stopped early. */
 void fc_run_warn_if_idle(struct fc_run *run, const struct fc_summary *summary)
 {
-    const char *why = NULL;
+    const char *why = nullptr;
     if (run->failure[0] != 0 || fc_run_now_us(run) < run->scenario->run_us)
         return;
     if (run->scenario->workload_count == 0)

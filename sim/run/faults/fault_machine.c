@@ -52,5 +52,5 @@ void fc_fault_free_snapshots(struct fc_active_fault *fault)
     for (uint32_t i = 0; fault->snapshots && i < fault->count; i++)
         fc_snapshot_destroy(fault->snapshots[i]);
     free((void *)fault->snapshots);
-    fault->snapshots = NULL;
+    fault->snapshots = nullptr;
 }

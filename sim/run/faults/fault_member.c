@@ -262,7 +262,7 @@ static void recover(struct fc_run *run, uint32_t owner, uint32_t via)
     struct fc_world *world = run->fleet.world;
     enum fc_err err = fc_world_recover(world, owner, via);
     if (err == FC_OK)
-        err = fc_world_publish(world, via, owner, NULL, 0);
+        err = fc_world_publish(world, via, owner, nullptr, 0);
     if (err != FC_OK)
         fc_run_say(run, "%s does not recover at %s: %s", fc_fleet_name(&run->fleet, owner),
                    fc_fleet_name(&run->fleet, via), fc_err_text(err));

@@ -150,7 +150,7 @@ static bool read_row(const char *line, uint32_t nodes, struct fc_churn_row *row)
 enum fc_err fc_fault_read_trace(struct fc_run *run, struct fc_active_fault *fault)
 {
     FILE *file = fopen(fault->spec.path, "r");
-    char *line = NULL;
+    char *line = nullptr;
     size_t line_cap = 0;
     uint32_t line_number = 0, cap = 0;
     if (!file)

@@ -43,7 +43,7 @@ static enum fc_err choose_sites(struct fc_run *run, const struct fc_pick *pick, 
         return choose_at_random(run, pick, sites, run->topology.node_count, "sites", why);
     if (pick->kind != FC_PICK_LIST && !pick->class_name[0])
         return fc_sites_select(&run->sites, pick, &run->rng, sites, why);
-    uint32_t *nodes = fc_run_pick(run, pick, NULL, &count);
+    uint32_t *nodes = fc_run_pick(run, pick, nullptr, &count);
     if (!nodes)
         return FC_E_NOMEM;
     for (uint32_t i = 0; i < count; i++)
@@ -264,7 +264,7 @@ static void flag_separated(struct fc_run *run, const struct fc_active_fault *fau
     const struct fc_pick *pick = &fault->spec.pick;
     /* Flags for the selected countries, which a topology calls regions. There cannot be more of
      * them than two-letter codes. */
-    bool regions[26 * 26] = {0};
+    bool regions[26 * 26] = {};
     for (uint32_t i = 0; i < fault->count; i++) {
         uint32_t site = run->site_of[fault->nodes[i]];
         sites[site] = true;

@@ -139,7 +139,7 @@ bool fc_ledger_every_pin_ends(const struct roll *roll, const struct fc_hash *rec
 bool fc_ledger_pin_may_expel(const struct fc_ledger *ledger, const struct fc_hash *participant)
 {
     const struct roll *roll = ledger->roll;
-    const struct party *party = roll->disputed ? fc_ledger_party(roll, participant) : NULL;
+    const struct party *party = roll->disputed ? fc_ledger_party(roll, participant) : nullptr;
     if (!party || !party->certificate)
         return false;
 

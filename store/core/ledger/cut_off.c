@@ -79,7 +79,7 @@ static bool is_complete(const struct party *party, const struct fact *cut_off)
  * 0 if there is none. */
 struct cut_off fc_party_cut_off(const struct party *party)
 {
-    struct cut_off best = {0};
+    struct cut_off best = {};
     for (size_t i = 0; i < party->descriptors.count; i++) {
         const struct fact *fact = party->descriptors.list[i]->fact;
         if (!fc_key_eq(&fact->held.descriptor.node_key, &no_node))

@@ -25,7 +25,7 @@ static enum fc_err sort_hashes(const struct roll *roll, struct fc_buf *hashes)
 
 static enum fc_err compute_digest(const struct fc_ledger *ledger, struct fc_hash *out)
 {
-    struct fc_buf temporary = {0};
+    struct fc_buf temporary = {};
     /* The list is a cache, hence the cast. Snapshots for other threads (`still`) and the
      * simulator's pooled ledgers keep none. */
     struct fc_buf *hashes = ledger->still || ledger->pool

@@ -59,7 +59,7 @@ enum fc_err fc_certificate_restart(const struct fc_ledger *ledger, fc_version la
 const struct fc_certificate *fc_ledger_replaced_key(const struct fc_ledger *ledger,
                                                     const struct fc_key *key)
 {
-    const struct fc_certificate *found = NULL;
+    const struct fc_certificate *found = nullptr;
     for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
         const struct fc_held *held = fc_ledger_record_at(ledger, i);
         struct fc_participant owner;
@@ -69,7 +69,7 @@ const struct fc_certificate *fc_ledger_replaced_key(const struct fc_ledger *ledg
             continue;
         const struct fc_certificate *current = &owner.certificate->certificate;
         if (fc_key_eq(&current->feed_key, key))
-            return NULL;
+            return nullptr;
         /* If several participants once had the key, the lowest id is chosen. */
         if (current->incarnation > held->certificate.incarnation &&
             (!found || fc_hash_cmp(&current->participant, &found->participant) < 0))

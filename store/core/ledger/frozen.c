@@ -22,7 +22,7 @@ bool fc_frozen_by(const struct fc_ledger *ledger, const struct fc_hash *particip
         return false;
 
     const struct fc_revocation *revocation =
-        member.revocation ? &member.revocation->revocation : NULL;
+        member.revocation ? &member.revocation->revocation : nullptr;
     *out = (struct fc_freeze){.last_valid = UINT64_MAX,
                               .incarnation = member.certificate->certificate.incarnation,
                               .floor = member.certificate->certificate.floor};
@@ -57,7 +57,8 @@ bool fc_frozen_awaits_pin(const struct fc_ledger *ledger, const struct fc_hash *
     bool disputed;
     const struct fc_held *in_force = fc_ledger_charter(ledger, &disputed);
     /* Without a dispute there is nothing to wait for. */
-    const struct fc_held *held = in_force && disputed ? fc_ledger_find(ledger, certificate) : NULL;
+    const struct fc_held *held =
+        in_force && disputed ? fc_ledger_find(ledger, certificate) : nullptr;
     if (!held || held->record.type != FC_RECORD_CERTIFICATE)
         return false;
 

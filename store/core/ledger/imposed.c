@@ -10,7 +10,7 @@
 
 const char *fc_imposed_name(enum fc_imposed imposed)
 {
-    static const char *const names[] = {NULL, "feed_key", "recovery_key", "replaced_key"};
+    static const char *const names[] = {nullptr, "feed_key", "recovery_key", "replaced_key"};
     return names[imposed];
 }
 
@@ -31,7 +31,7 @@ static bool is_owners_recovery(const struct fc_certificate *first, const struct 
 
 static struct key_history history_of(const struct party *party, const struct fc_key *key)
 {
-    struct key_history history = {.first = party ? party->first : NULL};
+    struct key_history history = {.first = party ? party->first : nullptr};
     if (!history.first)
         return history;
     /* The first feed key was chosen for incarnation 1. */
@@ -151,5 +151,5 @@ const struct fc_held *fc_ledger_certificate_at(const struct fc_ledger *ledger,
     const struct party *party = fc_ledger_party(ledger->roll, participant);
     if (party && index < party->certificates.count)
         return &party->certificates.list[index]->fact->held;
-    return NULL;
+    return nullptr;
 }

@@ -40,7 +40,7 @@ static enum fc_err sort_or_clear(struct fc_decisions *decisions, enum fc_err err
 {
     if (err != FC_OK) {
         free(decisions->list);
-        *decisions = (struct fc_decisions){0};
+        *decisions = (struct fc_decisions){};
     } else if (decisions->count > 1) {
         qsort(decisions->list, decisions->count, sizeof *decisions->list, compare_decisions);
     }
@@ -130,7 +130,7 @@ enum fc_err fc_ledger_lapsed(const struct fc_ledger *ledger, struct fc_decisions
 {
     const struct roll *roll = ledger->roll;
     enum fc_err err = FC_OK;
-    *out = (struct fc_decisions){0};
+    *out = (struct fc_decisions){};
     /* `waiting` means that the next charter's carry list has not arrived. */
     if (roll->idle_count == 0 || roll->disputed || roll->waiting)
         return FC_OK;
@@ -143,8 +143,8 @@ enum fc_err fc_ledger_lapsed(const struct fc_ledger *ledger, struct fc_decisions
 enum fc_err fc_ledger_omitted(const struct fc_ledger *ledger, struct fc_span hashes,
                               struct fc_decisions *out)
 {
-    struct fc_buf needed = {0};
-    *out = (struct fc_decisions){0};
+    struct fc_buf needed = {};
+    *out = (struct fc_decisions){};
     /* Compute the carry list that this node would write, and report what `hashes` lacks of it. */
     enum fc_err err = fc_ledger_carry_over(ledger, FC_CARRIED_MAX, &needed);
     for (size_t at = 0; at < needed.len && err == FC_OK; at += 32) {
@@ -167,13 +167,13 @@ const struct fc_held *fc_ledger_charter_of(const struct fc_ledger *ledger,
                                            const struct fc_record *record)
 {
     union fc_record_any *body = calloc(1, sizeof *body);
-    const struct slot *slot = NULL;
+    const struct slot *slot = nullptr;
     if (body && fc_record_is_governed(record->type) && fc_record_read_body(record, body) == FC_OK)
         slot = fc_ledger_held_charter(ledger->roll, record->type == FC_RECORD_CERTIFICATE
                                                         ? &body->certificate.charter
                                                         : &body->governed.charter);
     free(body);
-    return slot ? &slot->fact->held : NULL;
+    return slot ? &slot->fact->held : nullptr;
 }
 
 /* Gives the certificate the feed key of its latest recovery, or of a newer incarnation in force.
@@ -246,17 +246,17 @@ static enum fc_err write_body(const struct roll *roll, enum fc_record_type type,
 enum fc_err fc_ledger_reissue(const struct fc_ledger *ledger, const struct fc_record *record,
                               struct fc_buf *out)
 {
-    const struct fc_held *charter = fc_ledger_charter(ledger, NULL);
+    const struct fc_held *charter = fc_ledger_charter(ledger, nullptr);
     if (!charter || !fc_record_is_governed(record->type))
         return FC_E_ARG;
 
     union fc_record_any *body = calloc(1, sizeof *body);
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     enum fc_err err = body ? fc_record_read_body(record, body) : FC_E_NOMEM;
     if (err == FC_OK)
         err = write_body(ledger->roll, record->type, &charter->record.hash, body, &bytes);
     if (err == FC_OK)
-        err = fc_record_write(record->type, fc_buf_span(&bytes), NULL, 0, out);
+        err = fc_record_write(record->type, fc_buf_span(&bytes), nullptr, 0, out);
     fc_buf_finish(&bytes);
     free(body);
     return err;
@@ -265,7 +265,7 @@ enum fc_err fc_ledger_reissue(const struct fc_ledger *ledger, const struct fc_re
 const struct fc_held *fc_ledger_successor(const struct fc_ledger *ledger,
                                           const struct fc_hash *previous)
 {
-    const struct fc_held *found = NULL;
+    const struct fc_held *found = nullptr;
     for (size_t i = 0; i < ledger->roll->charters.count; i++) {
         const struct fc_held *held = &ledger->roll->charters.list[i]->fact->held;
         if (held->charter.version > 1 && fc_hash_eq(&held->charter.previous, previous) &&

@@ -44,14 +44,14 @@ void fc_claims_finish(struct claims *claims)
     for (size_t i = 0; i < claims->count; i++)
         free(claims->list[i]);
     free(claims->list);
-    *claims = (struct claims){0};
+    *claims = (struct claims){};
 }
 
 struct roll *fc_roll_create(const struct fc_hash *federation, struct fc_verifier verifier)
 {
     struct roll *roll = calloc(1, sizeof *roll);
     if (!roll)
-        return NULL;
+        return nullptr;
     roll->refs = 1;
     roll->federation = *federation;
     roll->verifier = verifier;
@@ -114,7 +114,7 @@ struct slot *fc_ledger_slot_by_prefix(const struct roll *roll, const uint8_t *pr
         if (memcmp(slot->fact->held.record.hash.b, prefix, len) == 0)
             return slot;
     }
-    return NULL;
+    return nullptr;
 }
 
 struct slot *fc_ledger_slot(const struct roll *roll, const struct fc_hash *hash)
@@ -125,7 +125,7 @@ struct slot *fc_ledger_slot(const struct roll *roll, const struct fc_hash *hash)
 struct slot *fc_ledger_held_charter(const struct roll *roll, const struct fc_hash *hash)
 {
     struct slot *slot = fc_ledger_slot(roll, hash);
-    return slot && slot->fact->held.record.type == FC_RECORD_CHARTER ? slot : NULL;
+    return slot && slot->fact->held.record.type == FC_RECORD_CHARTER ? slot : nullptr;
 }
 
 /* Adds a hash to the order-independent sum that identifies the roll's records, or subtracts it. */
@@ -216,7 +216,7 @@ struct party *fc_ledger_party(const struct roll *roll, const struct fc_hash *id)
 {
     size_t at = party_position(roll, id);
     bool found = at < roll->party_count && fc_hash_eq(&roll->parties[at]->id, id);
-    return found ? roll->parties[at] : NULL;
+    return found ? roll->parties[at] : nullptr;
 }
 
 /* Finds or creates a party. */

@@ -31,7 +31,7 @@ static const struct slot *pinned_successor(const struct roll *roll, const struct
         if (fc_hash_eq(&pinned->fact->held.charter.previous, previous))
             return pinned;
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Whether a pin chose a rival of this charter, or of one of its ancestors outside the chain. */

@@ -121,7 +121,7 @@ static enum fc_decision_effect takedown_effect(const struct fc_ledger *ledger,
         if (superseded)
             return FC_DECISION_SETTLED;
     } else if (proposed->reason.len > 0 && proposed->reason.data[proposed->reason.len - 1] == ']' &&
-               enforces_lifted_block(ledger, party, proposed, ruling.held != NULL)) {
+               enforces_lifted_block(ledger, party, proposed, ruling.held != nullptr)) {
         return FC_DECISION_SETTLED;
     }
 

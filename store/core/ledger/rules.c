@@ -62,7 +62,7 @@ static void update_ruling(const struct roll *roll, const struct slot *slot,
 static struct fc_ruling select_rule(const struct roll *roll, const struct party *party,
                                     const struct fc_hash *key_hash, size_t *at)
 {
-    struct fc_ruling ruling = {0};
+    struct fc_ruling ruling = {};
     for (; *at < party->takedowns.count && fc_hash_eq(&takedown_at(party, *at)->key, key_hash);
          ++*at)
         update_ruling(roll, party->takedowns.list[*at], &ruling);
@@ -74,7 +74,7 @@ struct fc_ruling fc_ledger_ruling(const struct fc_ledger *ledger, const struct f
 {
     const struct party *party = fc_ledger_party(ledger->roll, participant);
     if (!party)
-        return (struct fc_ruling){0};
+        return (struct fc_ruling){};
     size_t at = fc_lower_bound(i, party->takedowns.count,
                                fc_hash_cmp(&takedown_at(party, i)->key, key_hash) < 0);
     return select_rule(ledger->roll, party, key_hash, &at);
@@ -110,7 +110,7 @@ const struct fc_held *fc_ledger_block(const struct fc_ledger *ledger,
         if (!fc_hash_eq(&subject, key_hash))
             ruling = fc_ledger_ruling(ledger, participant, &subject);
     }
-    return ruling.rule.kind == FC_RULE_BLOCK ? ruling.held : NULL;
+    return ruling.rule.kind == FC_RULE_BLOCK ? ruling.held : nullptr;
 }
 
 enum fc_err fc_ledger_rulings(const struct fc_ledger *ledger, const struct fc_hash *participant,

@@ -47,7 +47,7 @@ void fc_ledger_drop_spare(struct fc_ledger *ledger)
         fc_fact_release(spare->missed[i].fact);
     fc_roll_release(spare->roll);
     free(spare);
-    ledger->spare = NULL;
+    ledger->spare = nullptr;
 }
 
 /* Makes `roll` the spare, and takes over the caller's reference to it. It must hold the same
@@ -89,9 +89,9 @@ void fc_ledger_note_for_spare(struct fc_ledger *ledger, const struct slot *slot,
 /* Repeats one insertion in the spare roll. The record was checked when the ledger added it. */
 static enum fc_err add_missed(struct roll *roll, const struct missed_record *missed)
 {
-    struct fc_ledger_change change = {0};
+    struct fc_ledger_change change = {};
     struct slot *displaced =
-        missed->displaced_at == SIZE_MAX ? NULL : roll->records.list[missed->displaced_at];
+        missed->displaced_at == SIZE_MAX ? nullptr : roll->records.list[missed->displaced_at];
     missed->fact->refs++;
     /* A slot is a roll's own handle on a record, and fc_roll_file inserts it. */
     struct slot *slot = fc_slot_create(missed->fact);
@@ -106,7 +106,7 @@ static struct roll *take_spare(struct fc_ledger *ledger)
     struct spare_roll *spare = ledger->spare;
     /* A second reference means that a snapshot still reads the spare. */
     if (!spare || spare->roll->refs > 1)
-        return NULL;
+        return nullptr;
     struct roll *roll = spare->roll;
     enum fc_err err = FC_OK;
     roll->verifier = ledger->roll->verifier;
@@ -114,9 +114,9 @@ static struct roll *take_spare(struct fc_ledger *ledger)
         err = add_missed(roll, &spare->missed[i]);
     /* Detach the roll, so that dropping the spare does not release it. */
     if (err == FC_OK)
-        spare->roll = NULL;
+        spare->roll = nullptr;
     fc_ledger_drop_spare(ledger);
-    return err == FC_OK ? roll : NULL;
+    return err == FC_OK ? roll : nullptr;
 }
 
 /* Gives the ledger a roll that no snapshot shares, so that it may be changed. */

@@ -72,5 +72,5 @@ static void accept_all(void *ctx, struct fc_verify_job *jobs, size_t count)
 
 struct fc_verifier fc_ledger_trusting_verifier(void)
 {
-    return (struct fc_verifier){NULL, accept_all};
+    return (struct fc_verifier){nullptr, accept_all};
 }

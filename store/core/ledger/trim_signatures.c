@@ -21,7 +21,7 @@ struct signers {
 static const struct fc_charter *find_charter(const struct roll *roll, const struct fc_hash *hash)
 {
     const struct slot *slot = fc_ledger_held_charter(roll, hash);
-    return slot ? &slot->fact->held.charter : NULL;
+    return slot ? &slot->fact->held.charter : nullptr;
 }
 
 /* Finds who may sign a charter, certificate, revocation or takedown. Returns false if that depends
@@ -53,7 +53,7 @@ static bool find_signers(const struct roll *roll, enum fc_record_type type,
                                                                         : &body->governed.charter);
     if (out->charters[0])
         out->needed = out->charters[0]->admit;
-    return out->charters[0] != NULL;
+    return out->charters[0] != nullptr;
 }
 
 static bool may_sign(const struct signers *signers, const struct fc_key *key)
@@ -119,7 +119,7 @@ static enum fc_err trim_evidence(const struct roll *roll, const struct fc_record
                                  struct fc_buf *out)
 {
     struct fc_evidence evidence;
-    struct fc_buf first = {0}, second = {0}, body = {0};
+    struct fc_buf first = {}, second = {}, body = {};
     if (fc_evidence_parse(record, &evidence) != FC_OK)
         return FC_OK;
     enum fc_err err = trim_enclosed(roll, &evidence.first, &first);
@@ -128,7 +128,7 @@ static enum fc_err trim_evidence(const struct roll *roll, const struct fc_record
     if (err == FC_OK && first.len + second.len > 0)
         err = fc_evidence_body(&evidence, &body);
     if (err == FC_OK && body.len > 0)
-        err = fc_record_write(FC_RECORD_EVIDENCE, fc_buf_span(&body), NULL, 0, out);
+        err = fc_record_write(FC_RECORD_EVIDENCE, fc_buf_span(&body), nullptr, 0, out);
     fc_buf_finish(&first);
     fc_buf_finish(&second);
     fc_buf_finish(&body);

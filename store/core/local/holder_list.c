@@ -5,7 +5,7 @@
 void fc_holder_list_finish(struct fc_holder_list *list)
 {
     fc_buf_finish(&list->participants);
-    *list = (struct fc_holder_list){0};
+    *list = (struct fc_holder_list){};
 }
 
 static enum fc_err append_holder(void *ids, const struct fc_hash *participant,
@@ -29,7 +29,7 @@ static enum fc_err append_if_head(void *ids, const struct fc_arrival *arrival)
 static enum fc_err check_feed(struct fc_holder_list *list, struct fc_replica *replica,
                               const struct fc_hash *participant, const struct fc_hash *key_hash)
 {
-    struct fc_buf row = {0};
+    struct fc_buf row = {};
     struct fc_entry entry;
     const enum fc_err err = fc_replica_entry(replica, participant, key_hash, &row, &entry);
     fc_buf_finish(&row);
@@ -47,7 +47,7 @@ static enum fc_err check_changed_feeds(struct fc_holder_list *list, struct fc_re
                                        const struct fc_hash *key_hash,
                                        const struct fc_ledger_updates *updates)
 {
-    struct fc_buf changed = {0};
+    struct fc_buf changed = {};
     enum fc_err err = fc_replica_arrivals(replica, list->mark.index, append_if_head, &changed);
     const struct fc_hash *ids = (const void *)changed.data;
     for (size_t i = 0; i < changed.len / sizeof *ids && err == FC_OK; i++)

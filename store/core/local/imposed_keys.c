@@ -114,7 +114,7 @@ static enum fc_err keep_latest(void *ctx, const struct fc_imposition *mark)
 enum fc_err fc_imposition_latest(struct fc_replica *replica, const struct fc_hash *participant,
                                  struct fc_imposition *out)
 {
-    *out = (struct fc_imposition){0};
+    *out = (struct fc_imposition){};
     return fc_impositions_each(replica, participant, keep_latest, out);
 }
 
@@ -138,7 +138,7 @@ static enum fc_err stop_at_new(void *ctx, const struct fc_imposition *mark)
 
 bool fc_impositions_are_new(struct fc_replica *replica)
 {
-    return fc_impositions_all(replica, stop_at_new, NULL) == FC_E_AGAIN;
+    return fc_impositions_all(replica, stop_at_new, nullptr) == FC_E_AGAIN;
 }
 
 struct store_context {

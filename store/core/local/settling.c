@@ -25,7 +25,7 @@ static enum fc_err read_pin(struct fc_replica *replica, const struct fc_held *ch
                             struct fc_pin_row *row)
 {
     const struct fc_local_key key = fc_charter_key(FC_LOCAL_PIN, &charter->record.hash);
-    *row = (struct fc_pin_row){0};
+    *row = (struct fc_pin_row){};
     return read_row(replica, fc_span(key.b, key.len), row, sizeof *row);
 }
 
@@ -33,7 +33,7 @@ static enum fc_err read_period_start(struct fc_replica *replica, const struct fc
                                      uint64_t *since_ms)
 {
     const struct fc_local_key key = fc_charter_key(FC_LOCAL_IN_FORCE, &charter->record.hash);
-    uint8_t value[8] = {0};
+    uint8_t value[8] = {};
     enum fc_err err = read_row(replica, fc_span(key.b, key.len), value, sizeof value);
     *since_ms = fc_get_be64(value);
     return err;
@@ -42,7 +42,7 @@ static enum fc_err read_period_start(struct fc_replica *replica, const struct fc
 enum fc_err fc_settling_state(struct fc_replica *replica, struct fc_settlement *out)
 {
     const uint64_t version = fc_ledger_settled_version(replica->ledger);
-    struct fc_pin_row pin = {0};
+    struct fc_pin_row pin = {};
     *out = (struct fc_settlement){.settled = fc_ledger_charter_version(replica->ledger, version),
                                   .next = fc_ledger_charter_version(replica->ledger, version + 1)};
     enum fc_err err =

@@ -15,7 +15,7 @@ static bool is_orphan_carry_list(const struct fc_ledger *ledger, const struct fc
 static enum fc_err find_unsigned(struct fc_replica *replica, struct fc_buf *hashes,
                                  struct fc_buf *copies)
 {
-    struct fc_kv_scan scan = fc_kv_scan(replica->txn, FC_TABLE_RECORD, (struct fc_span){0});
+    struct fc_kv_scan scan = fc_kv_scan(replica->txn, FC_TABLE_RECORD, (struct fc_span){});
     enum fc_err err = FC_OK;
     while (err == FC_OK && fc_kv_scan_next(&scan)) {
         struct fc_record record;
@@ -55,7 +55,7 @@ static enum fc_err store_copies(struct fc_replica *replica, struct fc_span copie
 
 enum fc_err fc_unsigned_data_drop(struct fc_replica *replica, uint32_t *count)
 {
-    struct fc_buf hashes = {0}, copies = {0};
+    struct fc_buf hashes = {}, copies = {};
     enum fc_err err = find_unsigned(replica, &hashes, &copies);
     *count = (uint32_t)(hashes.len / sizeof(struct fc_hash));
     for (uint32_t i = 0; i < *count && err == FC_OK; i++)

@@ -86,10 +86,10 @@ enum fc_err fc_witness_sign(struct fc_replica *replica, const struct fc_witness_
                                  .entries = feed.entries};
     struct fc_checkpoint receipt = fc_receipt_for(&head, &feed.head_hash);
     receipt.participant = witness.id;
-    receipt.charter = fc_ledger_charter(ledger, NULL)->record.hash;
+    receipt.charter = fc_ledger_charter(ledger, nullptr)->record.hash;
     receipt.time_ms = receipt_time_ms(&feed, request->now_ms);
 
-    struct fc_buf body = {0}, bytes = {0};
+    struct fc_buf body = {}, bytes = {};
     struct fc_record record;
     err = fc_checkpoint_body(&receipt, &body);
     if (err == FC_OK)

@@ -21,7 +21,7 @@ static enum fc_proof_validity explain_certificate(const struct fc_ledger *ledger
 {
     bool disputed = false;
     const struct fc_held *charter = fc_ledger_charter(ledger, &disputed);
-    const bool is_held = fc_ledger_find(ledger, &proof->head.certificate) != NULL;
+    const bool is_held = fc_ledger_find(ledger, &proof->head.certificate) != nullptr;
     /* If a later charter is in force, it must have left the certificate out. The exception is a
      * recovery (r > 0) that is not stored here. Charters need not list recoveries, so that one may
      * simply not have arrived yet. */

@@ -9,7 +9,7 @@ static struct fc_span read_word_after(struct fc_span *rest, const char *prefix)
     static const char letters[] = "abcdefghijklmnopqrstuvwxyz0123456789.+-";
     size_t start = strlen(prefix), end = start;
     if (!fc_span_begins(*rest, fc_span_str(prefix)))
-        return fc_span(NULL, 0);
+        return fc_span(nullptr, 0);
     while (end < rest->len && memchr(letters, rest->data[end], sizeof letters - 1))
         end++;
     struct fc_span word = fc_span(rest->data + start, end - start);

@@ -22,12 +22,12 @@ struct fc_span fc_part_whole(struct fc_span key)
         digits++;
     /* At least one byte of the main key and the separator precede the marker. */
     if (digits == 0 || digits > FC_PART_DIGITS_MAX || key.len < digits + MARKER_LEN + 2)
-        return fc_span(NULL, 0);
+        return fc_span(nullptr, 0);
     size_t main_key_len = key.len - digits - MARKER_LEN - 1;
-    bool has_fragment = memchr(key.data, '#', main_key_len) != NULL;
+    bool has_fragment = memchr(key.data, '#', main_key_len) != nullptr;
     if (memcmp(key.data + main_key_len + 1, marker, MARKER_LEN) != 0 ||
         key.data[main_key_len] != (has_fragment ? '/' : '#'))
-        return fc_span(NULL, 0);
+        return fc_span(nullptr, 0);
     return fc_span(key.data, main_key_len);
 }
 
@@ -44,10 +44,10 @@ struct fc_span fc_part_digits(struct fc_span key)
 
 char *fc_part_key(struct fc_span main_key, uint64_t bits, unsigned count)
 {
-    bool has_fragment = memchr(main_key.data, '#', main_key.len) != NULL;
+    bool has_fragment = memchr(main_key.data, '#', main_key.len) != nullptr;
     char *key = malloc(main_key.len + 1 + MARKER_LEN + count + 1), *to = key;
     if (!key)
-        return NULL;
+        return nullptr;
     memcpy(to, main_key.data, main_key.len);
     to += main_key.len;
     *to++ = has_fragment ? '/' : '#';
@@ -66,7 +66,8 @@ enum fc_err fc_part_each_reference(struct fc_span main_key, struct fc_span docum
     if (document.len == 0)
         return FC_OK;
     const uint8_t *at = document.data, *end = document.data + document.len, *found;
-    while (err == FC_OK && (found = memmem(at, (size_t)(end - at), marker, MARKER_LEN)) != NULL) {
+    while (err == FC_OK &&
+           (found = memmem(at, (size_t)(end - at), marker, MARKER_LEN)) != nullptr) {
         at = found + MARKER_LEN;
         while (at < end && is_binary_digit(*at))
             at++;
@@ -89,12 +90,13 @@ static enum fc_err stop_at_first(void *ctx, struct fc_span key)
 
 bool fc_part_has(struct fc_span main_key, struct fc_span document)
 {
-    return fc_part_each_reference(main_key, document, stop_at_first, NULL) == FC_E_AGAIN;
+    return fc_part_each_reference(main_key, document, stop_at_first, nullptr) == FC_E_AGAIN;
 }
 
 bool fc_part_next_reference(struct fc_span *text, struct fc_span *digits)
 {
-    const uint8_t *found = text->len > 0 ? memmem(text->data, text->len, marker, MARKER_LEN) : NULL;
+    const uint8_t *found =
+        text->len > 0 ? memmem(text->data, text->len, marker, MARKER_LEN) : nullptr;
     if (!found)
         return false;
     const uint8_t *start = found + MARKER_LEN, *at = start, *end = text->data + text->len;

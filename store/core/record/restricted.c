@@ -39,5 +39,5 @@ const char *fc_restricted_kind_name(enum fc_restricted_kind kind)
     case FC_RESTRICTED_READING_KEY:
         return "reading-key";
     }
-    return NULL;
+    return nullptr;
 }

@@ -1,7 +1,7 @@
 /* Revocation records: a participant may no longer publish. */
 #include "store/core/record/body_rows.h"
 
-_Static_assert(sizeof(enum fc_revocation_mode) == sizeof(uint32_t), "read as a number");
+static_assert(sizeof(enum fc_revocation_mode) == sizeof(uint32_t), "read as a number");
 
 static const char *const modes[] = {"freeze", "remove"};
 
@@ -26,7 +26,7 @@ static bool is_consistent(const void *object)
 }
 
 static const char *const display_order[] = {"participant", "g",       "mode",   "last_valid",
-                                            "last_head",   "charter", "reason", NULL};
+                                            "last_head",   "charter", "reason", nullptr};
 
 const struct fc_body fc_revocation_layout = {.type = FC_RECORD_REVOCATION,
                                              .size = sizeof(struct fc_revocation),

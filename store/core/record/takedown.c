@@ -8,7 +8,7 @@ static const struct fc_body_field fields[] = {
 };
 
 static const char *const display_order[] = {"participant", "key_hash", "commitment",
-                                            "charter",     "reason",   NULL};
+                                            "charter",     "reason",   nullptr};
 
 const struct fc_body fc_takedown_layout = {.type = FC_RECORD_TAKEDOWN,
                                            .size = sizeof(struct fc_takedown),

@@ -21,7 +21,7 @@ static enum fc_err read_list(struct fc_txn *txn, struct tag_list *list)
 {
     struct fc_span row;
     const enum fc_err err = fc_kv_get(txn, FC_TABLE_META, fc_span_str(key_tags), &row);
-    *list = (struct tag_list){0};
+    *list = (struct tag_list){};
     if (err == FC_OK && row.len % sizeof *list->items == 0)
         *list = (struct tag_list){(const void *)row.data, row.len / sizeof *list->items};
     return err == FC_E_MISSING ? FC_OK : err;
@@ -58,7 +58,7 @@ enum fc_err fc_arrival_tag_store(struct fc_replica *replica, uint64_t index)
     fc_put_be64(added.first_index, index);
     fc_put_be32(added.tag, replica->state.tag);
     const size_t dropped = list.count >= FC_ARRIVAL_TAGS_MAX ? 1 : 0;
-    struct fc_buf row = {0};
+    struct fc_buf row = {};
     if (list.count > 0)
         fc_buf_append(&row, list.items + dropped, (list.count - dropped) * sizeof added);
     fc_buf_append(&row, &added, sizeof added);

@@ -53,7 +53,7 @@ static struct listed_document *find_item(const struct fc_replica *replica,
     for (size_t i = 0; i < fc_damaged_documents_count(replica); i++)
         if (memcmp(&item_at(replica, i)->id, id, sizeof *id) == 0)
             return item_at(replica, i);
-    return NULL;
+    return nullptr;
 }
 
 /* Whether the entry exists and should have its document. With `must_be_damaged`, that document is
@@ -63,7 +63,7 @@ static bool find_entry(struct fc_replica *replica, const struct fc_entry_id *id,
 {
     struct fc_replica_read read;
     struct fc_replica_row row;
-    struct fc_buf hold = {0};
+    struct fc_buf hold = {};
     struct fc_span frame;
     if (fc_replica_row_get(replica, &id->participant, &row) != FC_OK ||
         fc_replica_read_begin(replica, &read) != FC_OK)
@@ -101,7 +101,7 @@ struct fc_damage_review fc_damaged_documents_review(struct fc_replica *replica)
     /* The others are read in turn, in case a sync or a repair has healed them. */
     enum { READ_PER_REVIEW = 8 };
     const size_t count = fc_damaged_documents_count(replica);
-    struct fc_damage_review review = {0};
+    struct fc_damage_review review = {};
     size_t kept = 0;
     for (size_t i = 0; i < count; i++) {
         struct listed_document item = *item_at(replica, i);

@@ -5,7 +5,7 @@
 
 struct fc_frame_checksum fc_frame_checksum_of(const struct fc_entry *entry, struct fc_span frame)
 {
-    struct fc_frame_checksum checksum = {0};
+    struct fc_frame_checksum checksum = {};
     /* Releases 0.3 to 0.6 would overlook a restricted entry whose row has a value. */
     if (fc_restricted_is(entry->key))
         return checksum;
@@ -24,7 +24,7 @@ struct fc_frame_checksum fc_frame_checksum_stored(struct fc_txn *txn, uint32_t g
                                                   const struct fc_entry *entry)
 {
     const struct fc_version_key key = fc_version_key(generation, entry->version, &entry->key_hash);
-    struct fc_frame_checksum checksum = {0};
+    struct fc_frame_checksum checksum = {};
     struct fc_span value;
     const enum fc_err err = fc_kv_get(txn, FC_TABLE_BYVER, fc_span(key.b, sizeof key.b), &value);
     if (err == FC_OK && value.len == sizeof checksum.bytes) {

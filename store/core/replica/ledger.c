@@ -23,7 +23,7 @@ static enum fc_err load_record(struct fc_ledger *ledger, struct fc_txn *txn,
         return FC_OK; /* damaged: fc_replica_verify reports it, and peers have a copy */
     if (err != FC_OK)
         return err;
-    struct fc_ledger_change change = {0};
+    struct fc_ledger_change change = {};
     err = fc_ledger_add(ledger, &record, &change);
     fc_buf_finish(&change.evidence);
     /* A superseded record may be refused until the record that supersedes it is loaded. */
@@ -55,7 +55,7 @@ static enum fc_err load_records(struct fc_ledger *ledger, struct fc_txn *txn, st
  * FC_RECORD_HEAD selects all types except heads. */
 static enum fc_err list_arrived(struct fc_txn *txn, enum fc_record_type type, struct fc_buf *hashes)
 {
-    struct fc_kv_scan scan = fc_kv_scan(txn, FC_TABLE_ARRIVAL, (struct fc_span){0});
+    struct fc_kv_scan scan = fc_kv_scan(txn, FC_TABLE_ARRIVAL, (struct fc_span){});
     while (fc_kv_scan_next(&scan)) {
         struct fc_arrival arrival;
         if (fc_replica_arrival_parse(scan.key, scan.value, &arrival) == FC_OK &&
@@ -88,8 +88,8 @@ static enum fc_err restore_pins(struct fc_ledger *ledger, struct fc_txn *txn)
 enum fc_err fc_replica_ledger_load(struct fc_replica *replica, struct fc_txn *txn,
                                    struct fc_verifier verifier, struct fc_ledger **out)
 {
-    struct fc_buf hashes = {0};
-    struct fc_ledger *ledger = NULL;
+    struct fc_buf hashes = {};
+    struct fc_ledger *ledger = nullptr;
 
     enum fc_err err = fc_ledger_create(&replica->federation, verifier, &ledger);
     if (err == FC_OK)
@@ -125,7 +125,7 @@ enum fc_err fc_replica_ledger_load(struct fc_replica *replica, struct fc_txn *tx
 /* Adds the checkpoints that the store holds. */
 static enum fc_err load_checkpoints(struct fc_txn *txn, struct fc_ledger *ledger)
 {
-    struct fc_buf hashes = {0};
+    struct fc_buf hashes = {};
     enum fc_err err = list_arrived(txn, FC_RECORD_CHECKPOINT, &hashes);
     if (err == FC_OK)
         err = load_records(ledger, txn, &hashes);
@@ -210,7 +210,7 @@ static enum fc_err rebuild_ledger(struct fc_replica *replica, struct fc_txn *txn
 /* Replaces the replica's ledger with one that matches the store as `txn` sees it. */
 enum fc_err fc_replica_ledger_reload(struct fc_replica *replica, struct fc_txn *txn)
 {
-    struct fc_ledger *ledger = NULL;
+    struct fc_ledger *ledger = nullptr;
     enum fc_err err = open_from_pool(replica, txn, &ledger);
     if (err == FC_E_MISSING)
         err = rebuild_ledger(replica, txn, &ledger);

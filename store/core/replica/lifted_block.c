@@ -9,7 +9,7 @@ const struct fc_held *fc_lifted_block_lift(const struct fc_ledger *ledger,
                                            const struct fc_hash *key_hash)
 {
     if (fc_ledger_block(ledger, participant, key, key_hash))
-        return NULL;
+        return nullptr;
     /* A part may have been blocked by its own key, too. */
     struct fc_ruling ruling = fc_ledger_ruling(ledger, participant, key_hash);
     if (ruling.rule.kind != FC_RULE_LIFT) {
@@ -17,7 +17,7 @@ const struct fc_held *fc_lifted_block_lift(const struct fc_ledger *ledger,
         ruling = fc_ledger_ruling(ledger, participant, &subject);
     }
     if (ruling.rule.kind != FC_RULE_LIFT)
-        return NULL;
+        return nullptr;
     return ruling.held;
 }
 

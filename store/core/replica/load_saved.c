@@ -84,7 +84,7 @@ static enum fc_err erase_if_ended(struct fc_replica *replica, uint32_t generatio
     for (const struct fc_load *load = replica->loads; load; load = load->next)
         if (is_resumable(load) && load->row.feed.generation == generation)
             return FC_OK;
-    return fc_replica_generation_annotate(replica, generation, (struct fc_span){0});
+    return fc_replica_generation_annotate(replica, generation, (struct fc_span){});
 }
 
 /* Stores the progress of each resumable load. If a saved load has ended or can no longer be
@@ -177,13 +177,13 @@ enum fc_err fc_load_restore_all(struct fc_replica *replica)
         return err;
     err = fc_replica_generations_annotated(replica, restore_load);
     fc_kv_abort(replica->txn);
-    replica->txn = NULL;
+    replica->txn = nullptr;
     return err == FC_E_CORRUPT ? FC_OK : err; /* a damaged store must open, to be verified */
 }
 
 static struct fc_load *largest_restored(const struct fc_replica *replica)
 {
-    struct fc_load *largest = NULL;
+    struct fc_load *largest = nullptr;
     for (struct fc_load *load = replica->loads; load; load = load->next)
         if (load->restored && (!largest || load->row.feed.bytes > largest->row.feed.bytes))
             largest = load;

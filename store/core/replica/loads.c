@@ -47,8 +47,8 @@ const struct fc_feed *fc_load_next_staged(struct fc_load **cursor)
     struct fc_load *load = *cursor;
     while (load && (!load->staged || load->lost))
         load = load->next;
-    *cursor = load ? load->next : NULL;
-    return load ? &load->row.feed : NULL;
+    *cursor = load ? load->next : nullptr;
+    return load ? &load->row.feed : nullptr;
 }
 
 bool fc_load_uses_generation(const struct fc_replica *replica, uint32_t generation)

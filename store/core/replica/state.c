@@ -82,7 +82,7 @@ void fc_replica_guest_destroy(struct fc_replica_guest *guest)
 {
     if (guest->data)
         guest->destroy(guest->data);
-    *guest = (struct fc_replica_guest){0};
+    *guest = (struct fc_replica_guest){};
 }
 
 void fc_replica_finish(struct fc_replica *replica)
@@ -151,7 +151,7 @@ struct fc_kv *fc_replica_kv(struct fc_replica *replica)
 
 bool fc_replica_writing(const struct fc_replica *replica)
 {
-    return replica->txn != NULL;
+    return replica->txn != nullptr;
 }
 
 enum fc_err fc_replica_read_begin(struct fc_replica *replica, struct fc_replica_read *read)
@@ -167,7 +167,7 @@ void fc_replica_read_end(struct fc_replica_read *read)
 {
     if (read->own)
         fc_kv_abort(read->txn);
-    *read = (struct fc_replica_read){0};
+    *read = (struct fc_replica_read){};
 }
 
 /* Releases the savepoint that fc_kv_undo_mark set, and keeps the changes made since. The observer

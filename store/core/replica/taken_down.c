@@ -35,7 +35,7 @@ enum fc_err fc_replica_taken_down(struct fc_replica *replica,
                                                       const struct fc_entry *entry),
                                   void *ctx)
 {
-    struct fc_buf subjects = {0}, entry_buf = {0};
+    struct fc_buf subjects = {}, entry_buf = {};
     enum fc_err err = list_subjects(replica, &subjects);
     for (size_t at = 0; at < subjects.len && err == FC_OK; at += 64) {
         struct fc_hash participant, key_hash;

@@ -83,7 +83,7 @@ static const struct fc_held *current_cause(const struct fc_replica *replica,
             !fc_lifted_block_includes(ledger, other, entry->key))
             return held;
     }
-    return NULL;
+    return nullptr;
 }
 
 /* This node's takedown of the entry or, for a part, of its main entry. FC_E_MISSING. */
@@ -103,7 +103,7 @@ enum fc_err fc_replica_withheld(struct fc_replica *replica, struct fc_txn *txn,
                                 const struct fc_hash *participant, const struct fc_entry *entry,
                                 bool *withheld)
 {
-    *withheld = governed_by(replica, participant, entry) != NULL;
+    *withheld = governed_by(replica, participant, entry) != nullptr;
     if (*withheld || replica->takedowns_local == 0)
         return FC_OK;
     struct fc_span reason;

@@ -67,7 +67,7 @@ enum fc_err fc_piece_read_from_feeds(struct fc_replica *replica, const struct fc
 {
     char key[FC_CARRIER_KEY_BYTES];
     struct fc_hash key_hash = fc_key_hash(fc_carrier_key(hash, key)), holder;
-    struct fc_buf holders = {0}, piece = {0};
+    struct fc_buf holders = {}, piece = {};
     bool found = false;
     enum fc_err err = fc_replica_holders(replica, &key_hash, collect_holder, &holders);
     for (size_t at = 0; at < holders.len && err == FC_OK && !found; at += sizeof holder.b) {
@@ -128,7 +128,7 @@ static enum fc_err list_manifest(struct fc_replica *replica, const struct fc_has
                                                      struct fc_buf *out),
                                  struct fc_buf *hashes)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     struct fc_manifest manifest;
     fc_buf_append(hashes, hash->b, sizeof hash->b);
     enum fc_err err = read(replica, hash, &bytes);

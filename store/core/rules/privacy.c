@@ -102,7 +102,7 @@ struct fc_privacy_rule fc_privacy_rule(const struct fc_ledger *ledger,
                                        const struct fc_privacy_memory *memory)
 {
     if (memory->on.serial == 0 && !fc_ledger_has_rules(ledger, federation))
-        return (struct fc_privacy_rule){0};
+        return (struct fc_privacy_rule){};
 
     const struct fc_hash name = fc_key_hash(fc_span_str(FC_PRIVACY_SECTION));
     const struct fc_ruling ruling = fc_ledger_ruling(ledger, federation, &name);
@@ -126,6 +126,6 @@ struct fc_privacy_rule fc_privacy_rule(const struct fc_ledger *ledger,
             result->last = memory->on;
     }
     if (scan.has_on_in_force)
-        result->doubtful = NULL;
+        result->doubtful = nullptr;
     return *result;
 }

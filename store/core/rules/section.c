@@ -94,8 +94,8 @@ static enum fc_err fetch_checked(const struct fc_hash *hash, fc_piece_fetch *fet
 enum fc_err fc_section_join(const struct fc_hash *manifest, fc_piece_fetch *fetch, void *ctx,
                             struct fc_buf *out)
 {
-    struct fc_buf manifest_bytes = {0}, piece = {0};
-    struct fc_manifest parsed = {0};
+    struct fc_buf manifest_bytes = {}, piece = {};
+    struct fc_manifest parsed = {};
     enum fc_err err = fetch_checked(manifest, fetch, ctx, &manifest_bytes);
     if (err == FC_OK)
         err = fc_manifest_parse(fc_buf_span(&manifest_bytes), &parsed);

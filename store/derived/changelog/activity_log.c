@@ -107,10 +107,10 @@ enum fc_err fc_activity_row_write(struct fc_activity_log *log, struct fc_activit
 
 enum fc_err fc_activity_mark_read(struct fc_txn *txn, struct fc_activity_mark *mark)
 {
-    struct fc_activity_key key = fc_activity_key('m', (struct fc_span){0});
+    struct fc_activity_key key = fc_activity_key('m', (struct fc_span){});
     struct fc_unpack in;
     struct fc_span row;
-    *mark = (struct fc_activity_mark){0};
+    *mark = (struct fc_activity_mark){};
     enum fc_err err = fc_kv_get(txn, FC_TABLE_LOCAL, fc_activity_key_span(&key), &row);
     if (err != FC_OK)
         return err;
@@ -121,7 +121,7 @@ enum fc_err fc_activity_mark_read(struct fc_txn *txn, struct fc_activity_mark *m
 
 enum fc_err fc_activity_mark_write(struct fc_activity_log *log)
 {
-    struct fc_activity_key key = fc_activity_key('m', (struct fc_span){0});
+    struct fc_activity_key key = fc_activity_key('m', (struct fc_span){});
     struct fc_span stored;
     fc_buf_clear(&log->row);
     fc_fields_pack(&log->row, mark_members, &log->mark);
@@ -278,7 +278,7 @@ static enum fc_err expire_deletion(struct fc_activity_log *log, uint64_t time_us
 /* Drops the oldest deletions while they are too old, or there are too many. */
 enum fc_err fc_activity_expire(struct fc_activity_log *log, uint32_t max)
 {
-    struct fc_activity_key prefix = fc_activity_key('d', (struct fc_span){0});
+    struct fc_activity_key prefix = fc_activity_key('d', (struct fc_span){});
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < max && err == FC_OK; i++) {
         struct fc_kv_scan scan =
@@ -326,7 +326,7 @@ enum fc_err fc_activity_each_in_txn(struct fc_txn *txn, const struct fc_activity
 {
     struct fc_activity_key from = fc_activity_time_key('t', range->from_ms * 1000);
     struct fc_activity_last last;
-    struct fc_buf storage = {0};
+    struct fc_buf storage = {};
     struct fc_kv_scan scan =
         fc_kv_scan_from(txn, FC_TABLE_LOCAL, fc_activity_key_span(&from), FC_ACTIVITY_PREFIX_BYTES);
     while (fc_kv_scan_next(&scan) &&

@@ -13,7 +13,7 @@
 /* The time up to which the index by participant is complete. */
 static enum fc_err read_indexed_time(struct fc_txn *txn, uint64_t *time_us)
 {
-    struct fc_activity_key key = fc_activity_key('i', (struct fc_span){0});
+    struct fc_activity_key key = fc_activity_key('i', (struct fc_span){});
     struct fc_span value;
     enum fc_err err = fc_kv_get(txn, FC_TABLE_LOCAL, fc_activity_key_span(&key), &value);
     *time_us = err == FC_OK && value.len == 8 ? fc_get_be64(value.data) : 0;
@@ -71,7 +71,7 @@ enum fc_err fc_activity_index_by_participant(struct fc_activity_log *log, uint64
         *more = true;
     err = fc_kv_scan_end(&scan);
 
-    struct fc_activity_key key = fc_activity_key('i', (struct fc_span){0});
+    struct fc_activity_key key = fc_activity_key('i', (struct fc_span){});
     uint8_t value[8];
     fc_put_be64(value, time_us);
     if (err != FC_OK)
@@ -95,7 +95,7 @@ static enum fc_err scan_selection(
     enum fc_err (*each)(void *ctx, const struct fc_activity *activity), void *ctx, uint64_t *left)
 {
     struct fc_replica_read read;
-    struct fc_buf storage = {0};
+    struct fc_buf storage = {};
     struct fc_activity_key from =
         selection->participant
             ? fc_activity_participant_index_key(selection->participant, selection->from_us)
@@ -139,7 +139,7 @@ enum fc_err fc_activity_count(struct fc_replica *replica,
                               uint64_t *count)
 {
     uint64_t left = limit;
-    enum fc_err err = scan_selection(replica, selection, NULL, NULL, &left);
+    enum fc_err err = scan_selection(replica, selection, nullptr, nullptr, &left);
     *count = limit - left;
     return err;
 }
@@ -164,7 +164,7 @@ enum fc_err fc_activity_summarise(struct fc_replica *replica, struct fc_activity
     struct fc_replica_read read;
     struct fc_activity_mark mark;
     struct fc_activity_key from = fc_activity_time_key('t', 0);
-    *summary = (struct fc_activity_summary){0};
+    *summary = (struct fc_activity_summary){};
     enum fc_err err = fc_replica_read_begin(replica, &read);
     if (err != FC_OK)
         return err;

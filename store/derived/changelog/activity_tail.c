@@ -4,7 +4,7 @@
 
 enum fc_err fc_activity_end(struct fc_replica *replica, struct fc_activity_end *end)
 {
-    struct fc_activity_mark mark = {0};
+    struct fc_activity_mark mark = {};
     struct fc_replica_read read;
     enum fc_err err = fc_replica_read_begin(replica, &read);
     if (err != FC_OK)

@@ -66,7 +66,7 @@ enum fc_err fc_precedence_holders(struct fc_replica *replica, const struct fc_ha
                                   void *ctx)
 {
     struct fc_precedence_list holders = {.ledger = fc_replica_ledger(replica)};
-    struct fc_buf entry_buf = {0};
+    struct fc_buf entry_buf = {};
     enum fc_err err = fc_precedence_list_add(&holders, replica, key_hash);
     for (size_t i = 0; i < holders.count && err == FC_OK; i++) {
         const struct fc_hash *participant = &holders.list[i].participant;

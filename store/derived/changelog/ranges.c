@@ -29,7 +29,7 @@ static enum fc_err each_range(struct fc_txn *txn, enum fc_activity_level level,
                               enum fc_err (*each)(void *ctx, const struct fc_activity_range *range),
                               void *ctx)
 {
-    struct fc_activity_range range = {0};
+    struct fc_activity_range range = {};
     enum fc_err err =
         next_start(txn, row_kind_of(level), within ? within->from_ms : 0, &range.from_ms);
     while (err == FC_OK && range.from_ms < (within ? within->to_ms : UINT64_MAX)) {
@@ -103,8 +103,8 @@ enum fc_err fc_activity_prune(struct fc_activity_log *log)
     struct fc_txn *txn = log->replica->txn;
     struct pruning parts = {.txn = txn, .child_kind = 't', .child_units_per_ms = 1000, .kind = 'p'};
     struct pruning volumes = {.txn = txn, .child_kind = 'p', .child_units_per_ms = 1, .kind = 'v'};
-    enum fc_err err = each_range(txn, FC_ACTIVITY_PART, NULL, prune_range, &parts);
+    enum fc_err err = each_range(txn, FC_ACTIVITY_PART, nullptr, prune_range, &parts);
     if (err != FC_OK)
         return err;
-    return each_range(txn, FC_ACTIVITY_VOLUME, NULL, prune_range, &volumes);
+    return each_range(txn, FC_ACTIVITY_VOLUME, nullptr, prune_range, &volumes);
 }

@@ -24,7 +24,7 @@ bool fc_record_is_decision(enum fc_record_type type)
 static enum fc_err read_row(struct fc_txn *txn, struct fc_activity_key key,
                             const struct fc_member *members, void *object, bool *found)
 {
-    struct fc_buf storage = {0};
+    struct fc_buf storage = {};
     enum fc_err err = fc_activity_row_read(txn, key, members, &storage, object);
     fc_buf_finish(&storage);
     *found = err == FC_OK;
@@ -43,7 +43,7 @@ enum fc_err fc_received_read(struct fc_replica *replica, const struct fc_hash *r
         fc_replica_read_end(&read);
     }
     if (!found)
-        *out = (struct fc_received){0};
+        *out = (struct fc_received){};
     return err;
 }
 
@@ -83,7 +83,7 @@ static enum fc_err record_receipt_once(struct fc_activity_log *log, struct fc_sp
 enum fc_err fc_received_record_batch(struct fc_activity_log *log, uint64_t *caught_up_us,
                                      bool *more)
 {
-    const struct fc_activity_key key = fc_activity_key('n', (struct fc_span){0});
+    const struct fc_activity_key key = fc_activity_key('n', (struct fc_span){});
     const struct fc_arrival_mark end = fc_replica_arrival_mark(log->replica);
     /* `*caught_up_us` is when this function last reached the end of the arrival log, or 0. All
      * unread records arrived after that, so their time is exact enough if that was recently. */

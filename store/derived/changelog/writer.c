@@ -247,7 +247,7 @@ static enum fc_err log_duplicate_change(struct writer *writer, const struct fc_h
     /* If the key was shared and the entry no longer exists, log its deletion even if an older
      * release never logged the duplicate. */
     return fc_duplicate_log_change(&writer->log, &before->activity, participant,
-                                   visibility == SHOWN ? entry : NULL, before->shared && !entry);
+                                   visibility == SHOWN ? entry : nullptr, before->shared && !entry);
 }
 
 /* Compares a participant's entry with the last activity logged for its key, and logs the
@@ -270,7 +270,7 @@ static enum fc_err log_change(struct writer *writer, const struct fc_hash *parti
     if (err != FC_OK)
         return err;
     if (visibility == SHOWN)
-        return log_shown(writer, participant, entry, logged ? &before : NULL);
+        return log_shown(writer, participant, entry, logged ? &before : nullptr);
     /* Content that is pending or withheld may become available, so the entry is checked again
      * later. Until then, a pending entry keeps its last activity, and a withheld one counts as
      * removed. */
@@ -293,7 +293,7 @@ static enum fc_err load_and_log_change(struct writer *writer, const struct fc_ha
     enum fc_err err = load_entry(writer, participant, key_hash, &entry);
     if (err != FC_OK && err != FC_E_MISSING)
         return err == FC_E_CORRUPT ? FC_OK : err; /* verification reports it */
-    return log_change(writer, participant, key_hash, err == FC_OK ? &entry : NULL);
+    return log_change(writer, participant, key_hash, err == FC_OK ? &entry : nullptr);
 }
 
 /* -- scheduling full scans --------------------------------------------------------------------- */
@@ -301,13 +301,13 @@ static enum fc_err load_and_log_change(struct writer *writer, const struct fc_ha
 static void schedule_sweep(struct writer *writer)
 {
     writer->log.mark.needs_sweep = true;
-    writer->position->swept = (struct fc_hash){0};
+    writer->position->swept = (struct fc_hash){};
 }
 
 static void schedule_review(struct writer *writer)
 {
     writer->log.mark.needs_review = true;
-    writer->position->reviewed = (struct fc_hash){0};
+    writer->position->reviewed = (struct fc_hash){};
 }
 
 /* -- one feed ---------------------------------------------------------------------------------- */
@@ -343,7 +343,7 @@ static enum fc_err load_progress(const struct writer *writer, const struct fc_ha
 {
     struct fc_activity_key key = feed_key(participant);
     struct fc_span value;
-    *feed_progress = (struct feed_progress){0};
+    *feed_progress = (struct feed_progress){};
     enum fc_err err = fc_kv_get(txn(writer), FC_TABLE_LOCAL, fc_activity_key_span(&key), &value);
     if (err != FC_OK || value.len != PROGRESS_BYTES)
         return err == FC_OK ? FC_E_MISSING : err;
@@ -559,7 +559,7 @@ static enum fc_err copy_first_arrival(void *ctx, const struct fc_arrival *arriva
 static enum fc_err process_next_arrival(struct writer *writer, bool *idle)
 {
     struct fc_activity_mark *mark = &writer->log.mark;
-    struct next_arrival next = {0};
+    struct next_arrival next = {};
     enum fc_err err =
         fc_replica_arrivals(writer->log.replica, mark->arrival, copy_first_arrival, &next);
     if (err == FC_E_AGAIN)
@@ -578,8 +578,8 @@ static enum fc_err process_next_arrival(struct writer *writer, bool *idle)
 /* Advances the review by one feed, or ends the review after the last feed. */
 static enum fc_err review_next_feed(struct writer *writer)
 {
-    uint8_t above[33] = {0}; /* one byte longer than a key: sorts just after it */
-    struct fc_kv_cursor *cursor = NULL;
+    uint8_t above[33] = {}; /* one byte longer than a key: sorts just after it */
+    struct fc_kv_cursor *cursor = nullptr;
     struct fc_replica_row row;
     memcpy(above, writer->position->reviewed.b, 32);
     spend_budget(writer);
@@ -615,7 +615,7 @@ static enum fc_err next_row(const struct writer *writer, const struct fc_activit
 
 static enum fc_err sweep_duplicates(struct writer *writer, const struct fc_hash *key_hash)
 {
-    struct fc_hash participant = {0};
+    struct fc_hash participant = {};
     enum fc_err err = FC_OK;
     while (err == FC_OK) {
         err = fc_duplicate_next_holder(txn(writer), key_hash, &participant);
@@ -651,7 +651,7 @@ static enum fc_err sweep(struct writer *writer)
         if (err != FC_OK)
             return err;
         if (!found) {
-            *key_hash = (struct fc_hash){0};
+            *key_hash = (struct fc_hash){};
             writer->log.mark.needs_sweep = false;
             return FC_OK;
         }
@@ -681,7 +681,7 @@ static enum fc_err recheck_awaited(struct writer *writer)
         bool found;
         enum fc_err err = next_row(writer, &after, &next, &found);
         if (err != FC_OK || !found) {
-            *participant = *key_hash = (struct fc_hash){0};
+            *participant = *key_hash = (struct fc_hash){};
             return err;
         }
 
@@ -723,7 +723,7 @@ static void schedule_full_scans(struct writer *writer)
         mark->epoch = replica->state.epoch;
         mark->arrival = 0;
         mark->reviewed_ms = writer->log.now_us / 1000;
-        *writer->position = (struct fc_changelog_position){0};
+        *writer->position = (struct fc_changelog_position){};
         if (restored) {
             mark->reviewed_ms = 0; /* makes the daily scans below due now */
             fc_activity_end_volume(&writer->log);

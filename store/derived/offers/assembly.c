@@ -51,12 +51,12 @@ static const struct fc_stmt_node *find_node_for_iri(const struct fc_document *do
                                                     const char *iri, const char *key)
 {
     if (document->statements.is_did_document || strcmp(document->kind, "compliance") == 0)
-        return NULL;
+        return nullptr;
     const struct fc_stmt_node *node = fc_statements_find(&document->statements, iri);
     if (node && node->properties)
         return node;
     /* If the IRI is the entry's key, it stands for the document's main subject. */
-    return strcmp(key, iri) == 0 ? document->about.node : NULL;
+    return strcmp(key, iri) == 0 ? document->about.node : nullptr;
 }
 
 static struct fc_span copy_to_arena(struct fc_offer_run *run, struct fc_span bytes,
@@ -65,7 +65,7 @@ static struct fc_span copy_to_arena(struct fc_offer_run *run, struct fc_span byt
     const char *copy = bytes.len > 0 ? fc_arena_copy(&run->arena, bytes) : "";
     if (!copy)
         *err = FC_E_NOMEM;
-    return copy ? fc_span(copy, bytes.len) : (struct fc_span){0};
+    return copy ? fc_span(copy, bytes.len) : (struct fc_span){};
 }
 
 /* An entry that may be the target of a link. Two kinds are a last resort: a supporting entry, which
@@ -82,15 +82,15 @@ static enum fc_err extract_statements(struct search *search, const struct fc_sto
                                       struct candidate *out)
 {
     struct fc_document document;
-    struct fc_buf packed = {0};
+    struct fc_buf packed = {};
     enum fc_err err = fc_document_index_cached(search->run->description_cache, stored->content,
-                                               NULL, &document, NULL, NULL);
+                                               nullptr, &document, nullptr, nullptr);
     if (err != FC_OK)
         return err == FC_E_NOMEM ? err : FC_E_MISSING;
 
     const struct fc_stmt_node *node = find_node_for_iri(&document, search->iri, stored->key);
     if (!search->is_service)
-        err = node ? fc_graft_pack(&document.statements, node, NULL, &packed) : FC_E_MISSING;
+        err = node ? fc_graft_pack(&document.statements, node, nullptr, &packed) : FC_E_MISSING;
     else if (node == document.about.node || strcmp(stored->key, search->iri) == 0)
         err = fc_inheritance_pack(&document, &packed);
     else
@@ -203,7 +203,7 @@ static enum fc_err count_in_layer(struct search *search, struct fc_offer_layer *
  * `*out` alone and still returns FC_OK. */
 static enum fc_err find_by_subject(struct search *search, struct target *out)
 {
-    struct tally tally = {0};
+    struct tally tally = {};
     enum fc_err err = FC_OK;
     fc_offer_job_watch(&search->lookups,
                        fc_offer_name_of_subject(search->participant, search->iri));
@@ -221,7 +221,7 @@ static enum fc_err search_feed(struct fc_offer_run *run, const struct fc_hash *p
     struct search search = {
         .run = run, .participant = participant, .iri = iri, .is_service = is_service};
     const size_t before_fragment = strcspn(iri, "#");
-    *out = (struct target){0};
+    *out = (struct target){};
     enum fc_err err = find_by_key(&search, fc_span_str(iri), out);
     if (err == FC_E_MISSING && iri[before_fragment])
         err = find_by_key(&search, fc_span(iri, before_fragment), out);
@@ -277,7 +277,7 @@ struct assembler {
 static bool find_linked(void *ctx, const char *iri, bool is_service, struct fc_linked_entry *out)
 {
     struct assembler *assembler = ctx;
-    struct target *target = NULL;
+    struct target *target = nullptr;
     if (assembler->err == FC_OK)
         assembler->err = resolve_link(assembler->run, assembler->job,
                                       &assembler->stored->participant, iri, is_service, &target);
@@ -293,8 +293,8 @@ enum fc_err fc_assembly_describe(struct fc_offer_run *run, struct fc_offer_job *
     struct assembler assembler = {run, job, stored, FC_OK};
     const struct fc_document_extras extras = {
         .find = find_linked, .ctx = &assembler, .supplement_out = &job->supplement};
-    const enum fc_err err =
-        fc_document_index_cached(run->description_cache, stored->content, &extras, out, NULL, NULL);
+    const enum fc_err err = fc_document_index_cached(run->description_cache, stored->content,
+                                                     &extras, out, nullptr, nullptr);
     if (err != FC_OK) {
         fc_buf_clear(&job->supplement);
         return err == FC_E_NOMEM ? err : FC_E_JSON;
@@ -308,9 +308,9 @@ enum fc_err fc_assembly_linked_credentials(struct fc_offer_run *run, struct fc_o
                                            const struct fc_hash *participant, const char *iri,
                                            struct fc_signed_credentials *out)
 {
-    struct target *target = NULL;
+    struct target *target = nullptr;
     struct fc_stored_entry stored;
-    *out = (struct fc_signed_credentials){0};
+    *out = (struct fc_signed_credentials){};
     enum fc_err err = resolve_link(run, job, participant, iri, false, &target);
     if (err != FC_OK || !target->layer)
         return err;
@@ -329,8 +329,8 @@ enum fc_err fc_assembly_read_service(struct fc_offer_run *run, const struct fc_h
                                      const char *iri, struct fc_arena *arena,
                                      struct fc_stored_entry *out)
 {
-    struct target *target = NULL;
-    const enum fc_err err = resolve_link(run, NULL, participant, iri, true, &target);
+    struct target *target = nullptr;
+    const enum fc_err err = resolve_link(run, nullptr, participant, iri, true, &target);
     if (err != FC_OK || !target->layer)
         return err == FC_OK ? FC_E_MISSING : err;
     return fc_layer_read(target->layer, target->doc, SIZE_MAX, arena, out);

@@ -38,8 +38,8 @@ static int compare_attestations(const void *a, const void *b)
                           compare_numbers(is_mirrors_aside(left), is_mirrors_aside(right)),
                           compare_numbers(left->caveats, right->caveats),
                           compare_numbers(right->until_ms - 1, left->until_ms - 1),
-                          compare_texts(left->scheme ? left->scheme->code : NULL,
-                                        right->scheme ? right->scheme->code : NULL),
+                          compare_texts(left->scheme ? left->scheme->code : nullptr,
+                                        right->scheme ? right->scheme->code : nullptr),
                           compare_numbers(left->kind, right->kind),
                           compare_numbers(left->from_ms, right->from_ms),
                           compare_texts(left->issuer, right->issuer),
@@ -114,7 +114,7 @@ static int compare_evidence(const void *a, const void *b)
 static enum fc_err mark_matching(struct fc_attester *attester, struct fc_evidence_row *rows,
                                  size_t count)
 {
-    struct fc_signed_credentials own = {0};
+    struct fc_signed_credentials own = {};
     enum fc_err err = FC_OK;
     if (attester->document && count > 1)
         err = fc_signed_credentials_read(attester->stored->content, attester->arena, &own);
@@ -130,7 +130,7 @@ static enum fc_err mark_matching(struct fc_attester *attester, struct fc_evidenc
 /* Examines the evidence that is filed under one name, within the limits. */
 static enum fc_err examine_evidence_under(struct fc_attester *attester, struct fc_offer_name name)
 {
-    struct fc_buf found = {0};
+    struct fc_buf found = {};
     size_t failed = 0;
     fc_offer_job_watch(attester->job, name);
     enum fc_err err =
@@ -176,7 +176,7 @@ static enum fc_err examine_offer_names(struct fc_attester *attester)
     const struct fc_stored_entry *stored = attester->stored;
     const struct fc_hash *participant = &stored->participant;
     const struct fc_stmt_node *credential = attester->document->about.credential;
-    const char *id = credential ? credential->id : NULL, *subject = attester->document->subject;
+    const char *id = credential ? credential->id : nullptr, *subject = attester->document->subject;
     const struct fc_hash id_hash = fc_key_hash(fc_span_str(id ? id : ""));
 
     /* A trusted label is filed under the id of the credential that it lists, regardless of the
@@ -306,8 +306,8 @@ enum fc_err fc_attest_as_unknown(struct fc_offer_job *job, struct fc_arena *aren
 enum fc_err fc_attest_holder(struct fc_offer_run *run, const struct fc_hash *holder,
                              struct fc_buf *out)
 {
-    struct fc_offer_job job = {0};
-    struct fc_arena arena = {0};
+    struct fc_offer_job job = {};
+    struct fc_arena arena = {};
     const struct fc_stored_entry placeholder = {.participant = *holder};
     struct fc_attester attester = {
         .run = run, .job = &job, .stored = &placeholder, .arena = &arena};

@@ -53,7 +53,7 @@ static void set_withdrawn(struct label_check *check, enum fc_attestation_problem
 static const char *credential_id(const struct fc_attester *attester)
 {
     const struct fc_stmt_node *credential = attester->document->about.credential;
-    return credential ? credential->id : NULL;
+    return credential ? credential->id : nullptr;
 }
 
 static bool identifies_offer(const struct fc_attester *attester, const char *id)
@@ -147,7 +147,7 @@ static enum fc_err require_linked_listed(struct label_check *check)
         const char *iri = fc_arena_copy(attester->arena, entry.iri);
         const char *key = fc_arena_copy(attester->arena, entry.key);
         if (iri && key)
-            err = fc_assembly_linked_credentials(attester->run, NULL,
+            err = fc_assembly_linked_credentials(attester->run, nullptr,
                                                  &attester->stored->participant, iri, &credentials);
         else
             err = FC_E_NOMEM;
@@ -205,7 +205,7 @@ static enum fc_err check_status(struct label_check *check, const struct fc_label
     struct fc_attestation *result = &check->result;
     struct fc_newest_list list;
     if (!status->list) {
-        set_problem(check, FC_PROBLEM_LIST_MISSING, NULL);
+        set_problem(check, FC_PROBLEM_LIST_MISSING, nullptr);
         return FC_OK;
     }
 
@@ -278,7 +278,7 @@ static void check_provider(struct label_check *check)
         set_problem(check, FC_PROBLEM_COPY, provider);
     else if (is_within(issuer, fc_span_str(provider)) || is_within(issuer, certificate->url) ||
              is_recorded_for(&attester->run->identities, &certificate->participant, issuer))
-        set_problem(check, FC_PROBLEM_OWN_OFFER, NULL);
+        set_problem(check, FC_PROBLEM_OWN_OFFER, nullptr);
 }
 
 /* Checks the remaining conditions for a label whose signature is a trusted issuer's. */
@@ -290,13 +290,13 @@ static enum fc_err check_trusted_label(struct label_check *check, const struct f
     if (err == FC_OK)
         err = find_tagus_level(check);
     if (!fc_issuer_may_attest(issuer, check->result.scheme))
-        set_problem(check, FC_PROBLEM_SCHEME, NULL);
+        set_problem(check, FC_PROBLEM_SCHEME, nullptr);
 
     find_listed_offer(check);
     if (check->offer)
         check_provider(check);
     else
-        set_problem(check, FC_PROBLEM_OFFER_CHANGED, NULL);
+        set_problem(check, FC_PROBLEM_OFFER_CHANGED, nullptr);
 
     for (uint32_t i = 0; i < check->label.status_count && err == FC_OK; i++)
         err = check_status(check, &check->label.statuses[i]);
@@ -332,7 +332,7 @@ enum fc_err fc_attest_label(struct fc_attester *attester, const struct fc_eviden
                                 .problem = issuer ? evidence->problem : FC_PROBLEM_ISSUER_UNKNOWN,
                                 .scheme = check.label.scheme,
                                 .issuer = credential->issuer,
-                                .issuer_name = signed_by_issuer ? issuer->name : NULL,
+                                .issuer_name = signed_by_issuer ? issuer->name : nullptr,
                                 .from_ms = evidence->from_ms,
                                 .until_ms = evidence->until_ms,
                                 .participant = carrier->participant,

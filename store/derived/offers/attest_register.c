@@ -96,7 +96,7 @@ static const struct fc_register_offer *find_offer(const struct fc_register_row *
     for (uint32_t i = 0; key && i < row->offer_count; i++)
         if (strcmp(row->offers[i].key, key) == 0)
             return &row->offers[i];
-    return NULL;
+    return nullptr;
 }
 
 /* Compares the offer, and the entries that it links, with what the row recorded of them. */

@@ -49,7 +49,7 @@ static enum fc_err report_item(struct slice *slice, struct fc_attested_item scan
 
 static enum fc_err visit_participant(struct slice *slice)
 {
-    struct fc_buf packed = {0};
+    struct fc_buf packed = {};
     enum fc_err err = fc_attest_holder(&slice->run, slice->scan->participants, &packed);
     slice->scan->position = 1;
     if (err == FC_OK)
@@ -81,7 +81,7 @@ static enum fc_err visit_offers(struct slice *slice, const struct fc_docs *docs)
 {
     struct fc_attested_scan *scan = slice->scan;
     uint32_t attested = scan->position - 1;
-    struct fc_span row = {0};
+    struct fc_span row = {};
     enum fc_err err = seek_row(slice->cursor, &attested, &row);
     for (struct fc_doc_walk walk = {.docs = docs}; err == FC_OK && fc_doc_walk_next(&walk);) {
         if (attested < walk.doc) {
@@ -103,7 +103,7 @@ static enum fc_err visit_offers(struct slice *slice, const struct fc_docs *docs)
 static enum fc_err visit_feed(struct slice *slice)
 {
     struct fc_attested_scan *scan = slice->scan;
-    struct fc_docs *docs = NULL;
+    struct fc_docs *docs = nullptr;
     uint32_t generation = 0;
     enum fc_err err = scan->position == 0 ? visit_participant(slice) : FC_OK;
     if (err == FC_OK)
@@ -131,7 +131,7 @@ enum fc_err fc_attested_scan_run(struct fc_attested_scan *scan, struct fc_replic
     if (err != FC_OK || scan->count == 0)
         return err;
 
-    err = fc_offer_run_open(&slice.run, replica, NULL);
+    err = fc_offer_run_open(&slice.run, replica, nullptr);
     if (err == FC_OK)
         err = fc_kv_cursor_open(slice.run.layers->txn, FC_TABLE_INDEX, &slice.cursor);
     while (err == FC_OK && scan->count > 0)

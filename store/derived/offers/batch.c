@@ -53,13 +53,13 @@ void fc_offer_batch_finish(struct fc_offer_batch *batch)
 {
     clear_results(batch);
     free(batch->description_cache);
-    batch->description_cache = NULL;
+    batch->description_cache = nullptr;
     fc_watch_filters_finish(&batch->watch_filters);
 }
 
 bool fc_offer_mark(const struct fc_replica *replica, struct fc_offer_mark *mark)
 {
-    *mark = (struct fc_offer_mark){0};
+    *mark = (struct fc_offer_mark){};
     if (fc_replica_index_state(replica) != FC_INDEX_READY ||
         (replica->derived && fc_replica_index_state(replica->source) != FC_INDEX_READY))
         return false;
@@ -124,7 +124,7 @@ static enum fc_err split_off_feed(struct fc_offer_layer *layer, uint32_t doc,
 static enum fc_err enqueue_by_feed(struct queue *queue, const struct fc_docs *due)
 {
     struct fc_docs *remaining = fc_docs_and_of(due, queue->layer->visible);
-    struct fc_docs *feeds[FEEDS_PER_BATCH] = {0};
+    struct fc_docs *feeds[FEEDS_PER_BATCH] = {};
     size_t count = 0;
     uint32_t newest;
     enum fc_err err = remaining ? FC_OK : FC_E_NOMEM;
@@ -176,7 +176,7 @@ static enum fc_err schedule_jobs(struct fc_offer_run *run, const struct fc_offer
                                  struct fc_buf *turns)
 {
     struct queue queue = {.layer = run->layers};
-    enum fc_err err = enqueue_set(&queue, sets->of[FC_OFFERS_URGENT], NULL);
+    enum fc_err err = enqueue_set(&queue, sets->of[FC_OFFERS_URGENT], nullptr);
     if (err == FC_OK)
         err = enqueue_set(&queue, sets->of[FC_OFFERS_DUE], sets->of[FC_OFFERS_URGENT]);
     if (queue.turns.len > 0)
@@ -203,13 +203,13 @@ static enum fc_err assemble_and_attest(struct fc_offer_run *run, struct fc_offer
     if (stored->content.len > 0)
         err = fc_assembly_describe(run, job, stored, &document);
     if (err == FC_E_JSON) /* without a document, any earlier evidence ends */
-        return fc_evidence_job_run(run, job, NULL, arena);
+        return fc_evidence_job_run(run, job, nullptr, arena);
     if (err != FC_OK)
         return err;
 
     const bool carries_evidence =
         document.about.has_evidence || fc_is_register_media_type(stored->entry.media_type);
-    err = fc_evidence_job_run(run, job, carries_evidence ? stored : NULL, arena);
+    err = fc_evidence_job_run(run, job, carries_evidence ? stored : nullptr, arena);
     struct fc_attester attester = {
         .run = run, .job = job, .stored = stored, .document = &document, .arena = arena};
     if (err == FC_OK)
@@ -280,13 +280,13 @@ static enum fc_err retire_document(struct fc_offer_run *run, struct fc_offer_job
     }
     if (err != FC_OK)
         return err;
-    return fc_evidence_job_run(run, job, NULL, arena);
+    return fc_evidence_job_run(run, job, nullptr, arena);
 }
 
 static enum fc_err run_job(struct fc_offer_run *run, struct fc_offer_job *job,
                            struct fc_arena *arena)
 {
-    struct fc_span before = {0};
+    struct fc_span before = {};
     fc_arena_clear(arena);
     enum fc_err err;
     if (fc_docs_has(run->layers[0].visible, job->doc))
@@ -311,7 +311,7 @@ static enum fc_err run_jobs(struct fc_offer_batch *batch, struct fc_offer_run *r
 {
     const struct turn *list = (const struct turn *)(const void *)turns.data;
     const size_t due = turns.len / sizeof *list, count = due < JOBS_MAX ? due : JOBS_MAX;
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     size_t reassembled = 0, bytes = 0;
     batch->jobs = calloc(count + 1, sizeof *batch->jobs);
     enum fc_err err = batch->jobs ? FC_OK : FC_E_NOMEM;
@@ -358,7 +358,7 @@ static enum fc_err compute_batch(struct fc_offer_batch *batch, struct fc_offer_r
                                  struct fc_offer_survey *survey, bool (*should_stop)(void *ctx),
                                  void *ctx)
 {
-    struct fc_buf turns = {0};
+    struct fc_buf turns = {};
     /* Without jobs, a batch would only record which documents are visible. That is put off until
      * many have changed. */
     batch->needs_storing =
@@ -389,8 +389,8 @@ static enum fc_err compute_batch(struct fc_offer_batch *batch, struct fc_offer_r
     batch->before = survey->stored;
     batch->facts = survey->facts;
     batch->facts_changed = survey->facts_changed;
-    survey->stored = (struct fc_offer_sets){0};
-    survey->facts = (struct fc_buf){0};
+    survey->stored = (struct fc_offer_sets){};
+    survey->facts = (struct fc_buf){};
     batch->settled = fc_docs_count(batch->after.of[FC_OFFERS_DUE]) == 0;
     batch->changed_nothing =
         !changes_anything(batch) && fc_docs_count(batch->after.of[FC_OFFERS_URGENT]) == 0;
@@ -405,7 +405,7 @@ enum fc_err fc_offer_batch_compute(struct fc_offer_batch *batch, struct fc_repli
 {
     struct fc_offer_mark mark;
     struct fc_offer_run run;
-    struct fc_offer_survey survey = {0};
+    struct fc_offer_survey survey = {};
     clear_results(batch);
     if (!fc_offer_mark(replica, &mark))
         return FC_OK;

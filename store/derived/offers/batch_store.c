@@ -117,7 +117,7 @@ static enum fc_err write_attestations(struct writer *writer, const struct fc_off
         err = write_periods(writer, doc, packed, false); /* add the new ones */
     /* A document's claims never change under one number, so these change only here. */
     if (before.len > 0)
-        fc_withdrawn_claims_write(&writer->pages, job->doc, (struct fc_span){0});
+        fc_withdrawn_claims_write(&writer->pages, job->doc, (struct fc_span){});
     if (job->withdrawn_claims.len > 0)
         fc_withdrawn_claims_write(&writer->pages, doc, fc_buf_span(&job->withdrawn_claims));
     if (err == FC_OK && doc != job->doc)
@@ -195,7 +195,7 @@ static enum fc_err write_job(struct writer *writer, const struct fc_offer_job *j
     writer->evidence_changed |= job->evidence_changed;
     /* An empty value deletes the watch list under the old number. */
     if (moved)
-        fc_page_writer_add(&writer->pages, &watched, job->doc, (struct fc_span){0});
+        fc_page_writer_add(&writer->pages, &watched, job->doc, (struct fc_span){});
     fc_page_writer_add(&writer->pages, &watched, doc, fc_buf_span(&job->watched));
     fc_watch_filters_drop(&writer->batch->watch_filters, doc);
     update_sets(writer, job, doc);
@@ -299,7 +299,7 @@ enum fc_err fc_offers_catch_up(struct fc_replica *replica, const struct fc_issue
     struct fc_offer_batch batch = {.more = true};
     enum fc_err err = FC_OK;
     while (err == FC_OK && batch.more) {
-        err = fc_offer_batch_compute(&batch, replica, checks, NULL, NULL);
+        err = fc_offer_batch_compute(&batch, replica, checks, nullptr, nullptr);
         if (err == FC_OK)
             err = fc_offer_batch_store(&batch, replica);
         if (err == FC_E_MAP_FULL) { /* the store has grown, so try again */

@@ -114,7 +114,7 @@ static enum fc_err find_in_layer(struct fc_offer_layer *layer, struct fc_offer_n
 {
     const struct fc_index_key prefix = prefix_of(&name);
     struct fc_kv_scan scan = fc_kv_scan(layer->txn, FC_TABLE_INDEX, fc_index_span(&prefix));
-    struct fc_evidence_row *last = NULL;
+    struct fc_evidence_row *last = nullptr;
     for (size_t count = 0; fc_kv_scan_next(&scan);) {
         if (scan.key.len != ROW_KEY_BYTES || scan.value.len != VALUE_BYTES ||
             scan.value.data[1] >= FC_ATTESTATION_PROBLEMS) {

@@ -124,7 +124,7 @@ static enum fc_err add_list(struct carrier *carrier, const struct fc_signed_cred
         .kind = FC_EVIDENCE_LIST,
         .from_ms = trust->from_ms,
         .until_ms = trust->until_ms};
-    struct fc_buf bits = {0};
+    struct fc_buf bits = {};
     const enum fc_err err = carrier->run->checks->decode_list(list->encoded, &bits);
     if (err == FC_OK)
         fc_evidence_append(&carrier->job->evidence, &evidence);
@@ -140,7 +140,7 @@ static enum fc_err check_credential(struct carrier *carrier,
                                     const struct fc_signed_credential *credential)
 {
     struct fc_list_credential list;
-    struct fc_label label = {0};
+    struct fc_label label = {};
     struct fc_trust trust;
     const bool is_list = fc_list_credential_read(credential, &list);
     enum fc_err err = is_list ? FC_OK : fc_label_read(credential, carrier->arena, &label);
@@ -224,7 +224,7 @@ static enum fc_err check_register_row(struct carrier *carrier)
     /* A withdrawal may also concern an offer under a key that the row does not know. */
     if (row.list || row.offer_count == 0 ||
         fc_attestation_is_withdrawal(&(struct fc_attestation){.problem = evidence.problem}))
-        file_evidence(carrier, evidence, (struct offer_selector){WHOLE_FEED, row.holder, NULL});
+        file_evidence(carrier, evidence, (struct offer_selector){WHOLE_FEED, row.holder, nullptr});
     return FC_OK;
 }
 
@@ -262,7 +262,7 @@ static enum fc_err schedule_by_subject(struct fc_offer_run *run, uint32_t genera
 /* Makes a whole feed due, except its supporting entries, such as addresses and prices. */
 static enum fc_err schedule_feed(struct fc_offer_run *run, uint32_t generation)
 {
-    struct fc_docs *docs = NULL;
+    struct fc_docs *docs = nullptr;
     const enum fc_err err = fc_layer_feed_docs(run->layers, generation, &docs);
     if (err == FC_OK) {
         fc_docs_minus(docs, run->layers[0].supporting);

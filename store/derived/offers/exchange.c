@@ -48,7 +48,7 @@ static enum fc_err try_member(const struct loader *loader, const struct fc_hash 
                               const struct fc_mirror *mirror)
 {
     struct fc_participant signer;
-    struct fc_buf content = {0};
+    struct fc_buf content = {};
     struct fc_list_entry list;
     struct fc_rates rates;
     if (fc_ledger_participant(loader->replica->ledger, id, &signer) != FC_OK || signer.revocation ||
@@ -87,8 +87,8 @@ enum fc_err fc_exchange_load(struct fc_replica *replica, uint64_t now_ms, uint64
                              struct fc_exchange *out)
 {
     const struct loader loader = {replica, now_ms, next_change_ms, out};
-    *out = (struct fc_exchange){0};
-    const enum fc_err err = try_member(&loader, &replica->operator_id, NULL);
+    *out = (struct fc_exchange){};
+    const enum fc_err err = try_member(&loader, &replica->operator_id, nullptr);
     return err == FC_OK ? try_mirrors(&loader) : err;
 }
 

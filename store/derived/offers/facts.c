@@ -137,7 +137,7 @@ static void add_members(struct collector *collector)
 {
     static const enum fc_trait traits[] = {FC_TRAIT_RENAMED, FC_TRAIT_REVOCATION};
     const struct fc_ledger *ledger = collector->run->layers[0].replica->ledger;
-    const struct fc_held *charter = fc_ledger_charter(ledger, NULL);
+    const struct fc_held *charter = fc_ledger_charter(ledger, nullptr);
     if (charter)
         fc_buf_append(&collector->value, &charter->record.hash, sizeof charter->record.hash);
     fc_pack_uint(&collector->value, fc_ledger_participant_count(ledger));
@@ -146,7 +146,7 @@ static void add_members(struct collector *collector)
         size_t cursor = 0;
         while (fc_ledger_next_with_trait(ledger, traits[i], &cursor, &member)) {
             pack_identity(collector, &member.certificate->certificate);
-            fc_pack_uint(&collector->value, member.revocation != NULL);
+            fc_pack_uint(&collector->value, member.revocation != nullptr);
         }
     }
     add_fact(collector, fc_offer_name_of_members());

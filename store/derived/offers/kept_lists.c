@@ -17,7 +17,7 @@ static void put_prefix(uint8_t out[PREFIX_BYTES], struct fc_offer_name name)
 void fc_kept_list_append(struct fc_buf *lists, const struct fc_kept_list *list)
 {
     uint8_t key[KEY_BYTES], date[DATE_BYTES];
-    struct fc_buf value = {0};
+    struct fc_buf value = {};
     put_prefix(key, list->name);
     memcpy(key + PREFIX_BYTES, list->digest.b, sizeof list->digest.b);
     fc_put_be64(date, list->from_ms);
@@ -59,7 +59,7 @@ enum fc_err fc_kept_lists_find(struct fc_txn *txn, const struct fc_offer_name *n
                                struct fc_buf *out)
 {
     uint8_t prefix[PREFIX_BYTES];
-    put_prefix(prefix, name ? *name : (struct fc_offer_name){0});
+    put_prefix(prefix, name ? *name : (struct fc_offer_name){});
     struct fc_kv_scan scan =
         fc_kv_scan(txn, FC_TABLE_LOCAL, fc_span(prefix, name ? sizeof prefix : 1));
     while (fc_kv_scan_next(&scan)) {
@@ -79,11 +79,11 @@ enum fc_err fc_kept_lists_find(struct fc_txn *txn, const struct fc_offer_name *n
 enum fc_err fc_kept_list_at(struct fc_replica *replica, size_t index, struct fc_buf *out)
 {
     struct fc_replica_read read;
-    struct fc_buf found = {0};
+    struct fc_buf found = {};
     enum fc_err err = fc_replica_read_begin(replica, &read);
     if (err != FC_OK)
         return err;
-    err = fc_kept_lists_find(read.txn, NULL, &found);
+    err = fc_kept_lists_find(read.txn, nullptr, &found);
     const struct fc_kept_list *lists = (const struct fc_kept_list *)(void *)found.data;
     if (err == FC_OK && index >= found.len / sizeof *lists)
         err = FC_E_MISSING;

@@ -33,7 +33,7 @@ static bool read_digest(const struct fc_json_view *item, struct fc_hash *out)
 {
     static const char prefix[] = "sha256-";
     const char *text = member_text_or_id(item, "digestSRI");
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     if (!text)
         text = member_text_or_id(item, "integrity");
     if (!text || strncmp(text, prefix, strlen(prefix)) != 0)
@@ -59,13 +59,14 @@ struct item_types {
 static void classify_types(const char *text, struct item_types *types)
 {
     static const char *const generic[] = {"VerifiableCredential", "CompliantCredential",
-                                          "compliance", NULL};
+                                          "compliance", nullptr};
     for (struct fc_span rest = fc_span_str(text ? text : ""); rest.len > 0;) {
         const struct fc_span type_name = fc_span_take(&rest, ',');
         char name[FC_KEY_BYTES_MAX];
         (void)snprintf(name, sizeof name, "%.*s", (int)type_name.len, (const char *)type_name.data);
         const char *local = fc_iri_local(name);
-        const enum fc_term_class class = fc_vocabulary_class(&(struct fc_stmt_name){NULL, local});
+        const enum fc_term_class class =
+            fc_vocabulary_class(&(struct fc_stmt_name){nullptr, local});
         /* The classes before FC_CLASS_RESOURCE are kinds of offer. */
         if (class < FC_CLASS_RESOURCE || class == FC_CLASS_PRODUCT)
             types->offer = true;
@@ -79,8 +80,8 @@ static void classify_types(const char *text, struct item_types *types)
 /* Returns false if `json` is not an object with a digest. */
 static bool read_item(const struct fc_json_view *json, struct fc_label_item *out)
 {
-    static const char *const names[] = {"type", "@type", "credentialType", NULL};
-    struct item_types types = {0};
+    static const char *const names[] = {"type", "@type", "credentialType", nullptr};
+    struct item_types types = {};
     if (!fc_json_view_is_object(json) || !read_digest(json, &out->digest))
         return false;
     for (const struct fc_json_view *member = json->first; member; member = member->next) {
@@ -163,14 +164,14 @@ static struct fc_label_status read_status(const struct fc_json_view *json, const
     const bool is_one_bit = !size || (read_number(size, &bits) && bits == 1);
     if (!typed || !(suspension || revocation) || !is_one_bit ||
         !read_number(fc_json_view_get(json, "statusListIndex"), &index))
-        return (struct fc_label_status){0};
+        return (struct fc_label_status){};
     return (struct fc_label_status){member_text_or_id(json, "statusListCredential"),
                                     (uint32_t)index, suspension};
 }
 
 static void read_statuses(const struct fc_json_view *list, struct fc_label *out)
 {
-    static const char *const ignored_purposes[] = {"refresh", "message", NULL};
+    static const char *const ignored_purposes[] = {"refresh", "message", nullptr};
     for (const struct fc_json_view *json = fc_json_view_first(list); json;
          json = fc_json_view_after(list, json)) {
         const char *purpose = member_text_or_id(json, "statusPurpose");
@@ -178,7 +179,7 @@ static void read_statuses(const struct fc_json_view *list, struct fc_label *out)
             continue;
         if (out->status_count == FC_LABEL_STATUSES_MAX) {
             /* There are too many to check, so make the status unknown. */
-            out->statuses[0] = (struct fc_label_status){0};
+            out->statuses[0] = (struct fc_label_status){};
             return;
         }
         out->statuses[out->status_count++] = read_status(json, purpose);
@@ -190,10 +191,10 @@ static void read_statuses(const struct fc_json_view *list, struct fc_label *out)
 /* Returns the scheme of a Gaia-X level, or NULL. "SC" is Standard Compliance. */
 static const struct fc_code *scheme_of_level(const char *level)
 {
-    static const char *const levels[] = {"SC", "L1", "L2", "L3", NULL};
+    static const char *const levels[] = {"SC", "L1", "L2", "L3", nullptr};
     static const char *const codes[] = {"gaia-x-sc", "gaia-x-l1", "gaia-x-l2", "gaia-x-l3"};
     const int index = level ? fc_span_index(fc_span_str(level), levels) : -1;
-    return index < 0 ? NULL : fc_code_find(FC_CODES_SCHEME, fc_span_str(codes[index]));
+    return index < 0 ? nullptr : fc_code_find(FC_CODES_SCHEME, fc_span_str(codes[index]));
 }
 
 static bool is_tagus_compliance(const struct fc_signed_credential *credential)
@@ -209,7 +210,7 @@ static bool is_tagus_compliance(const struct fc_signed_credential *credential)
 const char *fc_label_assigned_to(const struct fc_signed_credential *credential)
 {
     if (!has_type(credential, "ServiceOfferingLabelLevel1"))
-        return NULL;
+        return nullptr;
     return member_text_or_id(first_subject(credential), "assignedTo");
 }
 
@@ -301,7 +302,7 @@ bool fc_credential_is_plain(const struct fc_signed_credential *credential)
 bool fc_label_may_be_in(struct fc_span document)
 {
     struct fc_jwt jwt;
-    struct fc_buf payload = {0};
+    struct fc_buf payload = {};
     if (document.len > 0 && document.data[0] != '{' && fc_jwt_split(document, &jwt) &&
         fc_base64url_decode(jwt.payload, &payload) == FC_OK)
         document = fc_buf_span(&payload);

@@ -68,7 +68,7 @@ static enum fc_err add_credential(struct summary *summary,
 
 static enum fc_err summarise(struct fc_span document, struct fc_arena *arena, struct summary *out)
 {
-    struct fc_signed_credentials all = {0};
+    struct fc_signed_credentials all = {};
     enum fc_err err = document.len > 0 ? fc_signed_credentials_read(document, arena, &all) : FC_OK;
     for (uint32_t i = 0; i < all.count && err == FC_OK; i++)
         err = add_credential(out, &all.items[i], arena);
@@ -115,7 +115,7 @@ static void add_differences(struct effects *effects, const struct fc_hash *key_h
 static enum fc_err add_change(struct effects *effects, struct fc_replica *replica,
                               const struct fc_planned_change *change)
 {
-    struct summary before = {0}, after = {0};
+    struct summary before = {}, after = {};
     if (change->kind == FC_OP_STATUS)
         return FC_OK;
     if (change->kind == FC_OP_DELETE)

@@ -28,8 +28,8 @@ static enum fc_err add_line(struct fc_offer_run *run, const struct fc_hash *part
     struct fc_offer_layer *layer =
         linked->is_restricted ? run->layers : fc_offer_run_public_layer(run);
     const struct fc_hash key_hash = fc_key_hash(linked->key);
-    struct fc_arena arena = {0};
-    struct fc_stored_entry stored = {0};
+    struct fc_arena arena = {};
+    struct fc_stored_entry stored = {};
     const enum fc_err err = read_entry(layer, participant, &key_hash, &arena, &stored);
     const struct fc_hash digest = fc_sha256(stored.content);
     fc_buf_format(lines, "%s ", fc_hex_of(&digest));
@@ -42,7 +42,7 @@ static enum fc_err add_line(struct fc_offer_run *run, const struct fc_hash *part
 enum fc_err fc_linked_digest(struct fc_offer_run *run, const struct fc_hash *participant,
                              struct fc_span supplement, struct fc_hash *out)
 {
-    struct fc_buf list = {0}, lines = {0};
+    struct fc_buf list = {}, lines = {};
     struct fc_linked_entry linked;
     while (fc_supplement_next(&supplement, &linked))
         fc_buf_append(&list, &linked, sizeof linked);
@@ -63,8 +63,8 @@ enum fc_err fc_linked_digest(struct fc_offer_run *run, const struct fc_hash *par
 enum fc_err fc_linked_digest_of_entry(struct fc_offer_run *run, const struct fc_hash *participant,
                                       const struct fc_hash *key_hash, struct fc_hash *out)
 {
-    struct fc_offer_job job = {0};
-    struct fc_arena arena = {0};
+    struct fc_offer_job job = {};
+    struct fc_arena arena = {};
     struct fc_stored_entry stored;
     struct fc_document document;
     *out = (struct fc_hash){{0}};

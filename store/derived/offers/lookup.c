@@ -25,7 +25,7 @@ static enum fc_err find_listed(struct fc_replica *replica, const struct fc_hash 
                                struct fc_span key, struct fc_entry *entry)
 {
     const struct fc_hash key_hash = fc_key_hash(key);
-    struct fc_buf entry_buf = {0};
+    struct fc_buf entry_buf = {};
     enum fc_err err = fc_replica_entry(replica, participant, &key_hash, &entry_buf, entry);
     fc_buf_finish(&entry_buf);
     if (err == FC_OK && fc_replica_hidden(replica, participant, entry->version))
@@ -51,7 +51,7 @@ static bool refresh_link(const struct fc_entry *entry, struct fc_linked_entry *l
     if (linked->status != FC_SERVICE_ACTIVE && !linked->is_service)
         return false;
     if (linked->status == FC_SERVICE_TAKEN_DOWN) {
-        linked->statements = linked->name = linked->issuer = (struct fc_span){0};
+        linked->statements = linked->name = linked->issuer = (struct fc_span){};
         return true;
     }
     return entry->state == FC_CONTENT_PRESENT &&
@@ -121,7 +121,7 @@ static enum fc_err find_carrier(struct fc_replica *replica,
 static enum fc_err copy_attestations(struct fc_replica *replica, struct fc_span stored,
                                      bool with_labels, struct fc_buf *out)
 {
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     struct fc_attestations all;
     enum fc_err err = fc_attestations_unpack(stored, &arena, &all);
     for (uint32_t i = 0; i < all.count && err == FC_OK; i++) {
@@ -147,7 +147,7 @@ enum fc_err fc_offer_extras_of_doc(struct fc_replica *replica, struct fc_txn *tx
                                    uint32_t generation, const struct fc_hash *key_hash,
                                    struct fc_offer_extras *out)
 {
-    struct fc_span stored = {0};
+    struct fc_span stored = {};
     bool complete;
     fc_buf_clear(&out->attestations);
     enum fc_err err =
@@ -197,7 +197,7 @@ enum fc_err fc_offer_holder_attestations(struct fc_replica *replica,
     struct fc_offer_run run;
     if (!is_ready(replica))
         return FC_OK;
-    enum fc_err err = fc_offer_run_open(&run, replica, NULL);
+    enum fc_err err = fc_offer_run_open(&run, replica, nullptr);
     if (err == FC_OK)
         err = fc_attest_holder(&run, participant, out);
     fc_offer_run_close(&run);
@@ -211,7 +211,7 @@ enum fc_err fc_offers_linked_digest(struct fc_replica *replica, const struct fc_
     *out = (struct fc_hash){{0}};
     if (!is_ready(replica))
         return FC_OK;
-    enum fc_err err = fc_offer_run_open(&run, replica, NULL);
+    enum fc_err err = fc_offer_run_open(&run, replica, nullptr);
     if (err == FC_OK)
         err = fc_linked_digest_of_entry(&run, participant, key_hash, out);
     fc_offer_run_close(&run);
@@ -230,11 +230,11 @@ static enum fc_issuers_state trust_state(const struct fc_offer_run *run)
 enum fc_err fc_offers_state(struct fc_replica *replica, struct fc_offers_state *out)
 {
     struct fc_offer_run run;
-    struct fc_offer_survey survey = {0};
-    *out = (struct fc_offers_state){0};
+    struct fc_offer_survey survey = {};
+    *out = (struct fc_offers_state){};
     if (!is_ready(replica))
         return FC_OK;
-    enum fc_err err = fc_offer_run_open(&run, replica, NULL);
+    enum fc_err err = fc_offer_run_open(&run, replica, nullptr);
     if (err == FC_OK)
         err = fc_offer_survey_compare(&run, &survey);
     if (err == FC_OK)
@@ -248,13 +248,13 @@ enum fc_err fc_offer_is_pending(struct fc_replica *replica, const struct fc_hash
                                 const struct fc_hash *key_hash, bool *pending)
 {
     struct fc_offer_run run;
-    struct fc_offer_survey survey = {0};
+    struct fc_offer_survey survey = {};
     uint32_t generation = 0, doc = 0;
     *pending = false;
     if (!is_ready(replica))
         return FC_OK;
 
-    enum fc_err err = fc_offer_run_open(&run, replica, NULL);
+    enum fc_err err = fc_offer_run_open(&run, replica, nullptr);
     if (err == FC_OK)
         err = fc_layer_generation(run.layers, participant, &generation);
     if (err == FC_OK)
@@ -340,13 +340,13 @@ static enum fc_err narrow_to_watchers(struct listing *listing, const struct fc_h
                                       struct fc_docs *docs)
 {
     struct fc_offer_sets sets;
-    enum fc_err err = fc_offer_sets_copy(&(struct fc_offer_sets){0}, &sets);
+    enum fc_err err = fc_offer_sets_copy(&(struct fc_offer_sets){}, &sets);
     for (size_t i = 0; i < listing->key_count; i++)
         fc_docs_add(listing->run.triggers.names,
                     fc_offer_name_hash(
                         fc_offer_name_in_feed(participant, fc_get_be32(listing->keys[i].b))));
     if (err == FC_OK)
-        err = fc_offer_survey_mark_due(&listing->run, NULL, 0, &sets);
+        err = fc_offer_survey_mark_due(&listing->run, nullptr, 0, &sets);
     fc_docs_and(docs, sets.of[FC_OFFERS_DUE]);
     fc_offer_sets_finish(&sets);
     return err;
@@ -369,14 +369,14 @@ static enum fc_err has_attestations(struct fc_replica *replica, bool *any)
 static enum fc_err list_offers(struct listing *listing, struct fc_replica *replica,
                                const struct fc_hash *participant)
 {
-    struct fc_docs *docs = NULL;
+    struct fc_docs *docs = nullptr;
     uint32_t generation = 0;
     bool any;
     enum fc_err err = has_attestations(replica, &any);
     if (err != FC_OK || !any)
         return err;
 
-    err = fc_offer_run_open(&listing->run, replica, NULL);
+    err = fc_offer_run_open(&listing->run, replica, nullptr);
     if (err == FC_OK)
         err = fc_layer_generation(listing->run.layers, participant, &generation);
     if (err == FC_OK)

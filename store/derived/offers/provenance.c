@@ -7,7 +7,7 @@
 static enum fc_err read_list_entry(struct fc_replica *replica, const struct fc_hash *participant,
                                    const struct fc_hash *key_hash, struct fc_buf *out)
 {
-    struct fc_buf storage = {0};
+    struct fc_buf storage = {};
     struct fc_entry entry;
     enum fc_err err = fc_replica_entry(replica, participant, key_hash, &storage, &entry);
     if (err == FC_OK && entry.status == FC_STATUS_ACTIVE &&
@@ -60,8 +60,8 @@ static enum fc_err read_service(struct fc_replica *replica, const struct fc_hash
         replica = replica->source;
     enum fc_err err = fc_replica_content(replica, participant, &key_hash, &out->content);
     if (err == FC_OK)
-        err = fc_document_index_cached(NULL, fc_buf_span(&out->content), NULL, &out->document, NULL,
-                                       NULL);
+        err = fc_document_index_cached(nullptr, fc_buf_span(&out->content), nullptr, &out->document,
+                                       nullptr, nullptr);
     out->is_read = err == FC_OK;
     return err == FC_E_NOMEM ? err : FC_OK;
 }
@@ -70,26 +70,26 @@ enum fc_err fc_offer_provenance_get(struct fc_replica *replica, const struct fc_
                                     struct fc_span content, struct fc_offer_extras *out)
 {
     struct fc_participant who;
-    struct fc_document document = {0};
-    struct fc_buf list_entry = {0};
-    struct fc_identities identities = {0};
+    struct fc_document document = {};
+    struct fc_buf list_entry = {};
+    struct fc_identities identities = {};
     struct fc_origin_marks marks;
     struct fc_linked_entry service;
-    struct service_document parent = {0};
+    struct service_document parent = {};
     enum fc_err err = FC_OK;
     fc_buf_clear(&out->provenance);
     const bool is_member = fc_ledger_participant(replica->ledger, participant, &who) == FC_OK;
     const struct fc_certificate *certificate =
-        is_member ? &who.certificate->certificate : &(struct fc_certificate){0};
+        is_member ? &who.certificate->certificate : &(struct fc_certificate){};
     const bool is_size = find_service(fc_buf_span(&out->supplement), &service);
     const bool is_read =
         (is_size || fc_span_contains(content, FC_LIST_KEY_PREFIX)) &&
-        fc_document_index_cached(NULL, content, NULL, &document, NULL, NULL) == FC_OK;
+        fc_document_index_cached(nullptr, content, nullptr, &document, nullptr, nullptr) == FC_OK;
     if (is_size)
         err = read_service(replica, participant, &service, &parent);
 
     /* A size that names no list inherits its service's, as it does in the search index. */
-    const char *list = is_read ? document.about.list : NULL;
+    const char *list = is_read ? document.about.list : nullptr;
     if (!list && parent.is_read)
         list = parent.document.about.list;
     if (err == FC_OK && list)

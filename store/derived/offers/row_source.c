@@ -15,7 +15,7 @@ static enum fc_err read_list_entry(struct fc_offer_run *run, struct fc_offer_job
 {
     struct fc_offer_layer *layer = fc_offer_run_public_layer(run);
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(mirror->list_key));
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     struct fc_stored_entry stored;
     uint32_t generation = 0, doc = 0;
     fc_offer_job_watch(job, fc_offer_name_of_key(&mirror->issuer.participant, mirror->list_key));
@@ -36,7 +36,7 @@ static enum fc_err read_list_entry(struct fc_offer_run *run, struct fc_offer_job
 static enum fc_err read_mirror(struct fc_offer_run *run, struct fc_offer_job *job,
                                const struct fc_mirror *mirror, struct fc_row_source *out)
 {
-    struct fc_list_entry list = {0};
+    struct fc_list_entry list = {};
     const enum fc_err err = read_list_entry(run, job, mirror, &list);
     const struct fc_span url = fc_span(mirror->url, strcspn(mirror->url, "?#"));
     out->issuer = &mirror->issuer;

@@ -56,7 +56,7 @@ const struct fc_certificate *fc_offer_run_certificate(const struct fc_offer_run 
 {
     struct fc_participant member;
     if (fc_ledger_participant(run->layers[0].replica->ledger, participant, &member) != FC_OK)
-        return NULL;
+        return nullptr;
     return &member.certificate->certificate;
 }
 

@@ -25,7 +25,7 @@ static enum fc_err load_payload(struct fc_span token, struct fc_arena *arena, st
     const enum fc_err err = fc_base64url_decode(jwt.payload, text);
     if (err != FC_OK)
         return err;
-    return fc_json_view_load(arena, fc_buf_span(text), true, payload, NULL);
+    return fc_json_view_load(arena, fc_buf_span(text), true, payload, nullptr);
 }
 
 /* Computes a credential's digest, and reads its id and issuer. `text` is scratch space. */
@@ -44,7 +44,7 @@ static enum fc_err read_credential(const struct fc_envelope_part *part, struct f
         return err;
 
     /* `claims` is NULL unless the credential is a JWT. Looking up a member of NULL gives NULL. */
-    const struct fc_json_view *claims = out->is_token ? signed_json : NULL;
+    const struct fc_json_view *claims = out->is_token ? signed_json : nullptr;
     out->json = fc_json_view_is_object(fc_json_view_get(claims, "vc"))
                     ? fc_json_view_get(claims, "vc")
                     : signed_json;
@@ -93,7 +93,7 @@ static bool is_wrapper_metadata(const struct fc_json_view *member, const struct 
         "@context", "@id",       "id",         "@type",        "type", "holder",
         "issuer",   "validFrom", "validUntil", "issuanceDate", "iss",  "sub",
         "aud",      "jti",       "nbf",        "exp",          "iat",  "expirationDate",
-        "nonce",    NULL};
+        "nonce",    nullptr};
     if (!fc_json_view_is_object(value))
         return is_scalar(value) && fc_span_is_one_of(member->name, names);
     if (fc_span_eq(member->name, fc_span_str("@context")))
@@ -141,9 +141,9 @@ enum fc_err fc_signed_credentials_read(struct fc_span document, struct fc_arena 
                                        struct fc_signed_credentials *out)
 {
     struct fc_envelope envelope;
-    struct fc_buf text = {0};
-    *out = (struct fc_signed_credentials){0};
-    enum fc_err err = fc_envelope_open(document, true, arena, &envelope, NULL);
+    struct fc_buf text = {};
+    *out = (struct fc_signed_credentials){};
+    enum fc_err err = fc_envelope_open(document, true, arena, &envelope, nullptr);
     if (err != FC_OK || envelope.credentials.count == 0 ||
         envelope.credentials.count > FC_SIGNED_CREDENTIALS_MAX)
         return err == FC_E_NOMEM ? err : FC_OK;
@@ -170,5 +170,5 @@ const struct fc_signed_credential *fc_signed_credentials_find(struct fc_signed_c
     for (uint32_t i = 0; i < all.count; i++)
         if (fc_hash_eq(&all.items[i].digest, digest))
             return &all.items[i];
-    return NULL;
+    return nullptr;
 }

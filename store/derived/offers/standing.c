@@ -12,7 +12,7 @@ static enum fc_err read_standing(struct fc_replica *replica, const struct fc_has
                                  struct fc_attestation *out, struct fc_span *name)
 {
     struct fc_participant member;
-    struct fc_imposition imposition = {0};
+    struct fc_imposition imposition = {};
     struct fc_feed feed;
     if (fc_ledger_participant(fc_replica_ledger(replica), participant, &member) != FC_OK) {
         out->issuer_expires_ms = 1;
@@ -34,7 +34,7 @@ static enum fc_err read_standing(struct fc_replica *replica, const struct fc_has
 enum fc_err fc_standing_apply(struct fc_replica *replica, struct fc_arena *arena,
                               struct fc_attestation *attestation)
 {
-    struct fc_span name = {0};
+    struct fc_span name = {};
     if (attestation->kind == FC_ATTESTATION_LABEL)
         return FC_OK;
     const enum fc_err err = read_standing(replica, &attestation->participant, attestation, &name);
@@ -52,11 +52,11 @@ struct survey {
 
 static enum fc_err add_if_doubtful(const struct survey *survey, const struct fc_issuer *issuer)
 {
-    struct fc_attestation standing = {0};
+    struct fc_attestation standing = {};
     if (!issuer->is_participant)
         return FC_OK;
     const enum fc_err err =
-        read_standing(survey->replica, &issuer->participant, &standing, &(struct fc_span){0});
+        read_standing(survey->replica, &issuer->participant, &standing, &(struct fc_span){});
     const uint32_t tag = fc_periods_issuer_tag(&issuer->participant);
     if (fc_attestation_caveats(&standing, survey->now_ms) != 0)
         fc_buf_append(survey->tags, &tag, sizeof tag);
@@ -68,8 +68,8 @@ enum fc_err fc_standing_list_doubtful(struct fc_replica *replica, uint64_t now_m
                                       uint64_t *next_change_ms, struct fc_buf *tags)
 {
     struct survey survey = {.replica = replica, .now_ms = now_ms, .tags = tags};
-    struct fc_issuers issuers = {0};
-    struct fc_mirrors mirrors = {0};
+    struct fc_issuers issuers = {};
+    struct fc_mirrors mirrors = {};
     survey.next_change_ms = next_change_ms;
     enum fc_err err = fc_issuers_in_force(replica, &issuers);
     if (err == FC_OK)

@@ -46,11 +46,11 @@ static enum fc_err read_title(struct fc_attester *attester, const char *key, str
     if (known)
         return FC_OK;
 
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     struct fc_stored_entry stored;
-    struct fc_document document = {0};
+    struct fc_document document = {};
     const enum fc_err err = fc_assembly_read_service(run, holder, key, &arena, &stored);
-    if (err == FC_OK && fc_document_read(stored.content, &document, NULL) == FC_OK)
+    if (err == FC_OK && fc_document_read(stored.content, &document, nullptr) == FC_OK)
         *digest = fc_register_title_digest(document.name);
     fc_document_finish(&document);
     fc_arena_finish(&arena);

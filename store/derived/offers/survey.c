@@ -21,7 +21,7 @@ void fc_offer_survey_finish(struct fc_offer_survey *survey)
     fc_docs_destroy(survey->vanished);
     fc_docs_destroy(survey->status_changed);
     fc_buf_finish(&survey->facts);
-    *survey = (struct fc_offer_survey){0};
+    *survey = (struct fc_offer_survey){};
 }
 
 static struct fc_docs *difference(const struct fc_docs *docs, const struct fc_docs *except)
@@ -69,13 +69,13 @@ static enum fc_err compare_documents(const struct fc_offer_layer *layer,
 enum fc_err fc_offer_survey_compare(struct fc_offer_run *run, struct fc_offer_survey *out)
 {
     struct fc_offer_layer *layer = run->layers;
-    struct fc_span facts = {0};
-    *out = (struct fc_offer_survey){0};
+    struct fc_span facts = {};
+    *out = (struct fc_offer_survey){};
     enum fc_err err = fc_offer_sets_read(layer->txn, &out->stored);
     if (err == FC_OK)
         err = compare_documents(layer, out);
     if (err == FC_OK)
-        err = fc_evidence_exists(run, NULL, &out->has_dependencies);
+        err = fc_evidence_exists(run, nullptr, &out->has_dependencies);
     if (err != FC_OK)
         return err;
 
@@ -176,7 +176,7 @@ static enum fc_err record_changed_documents(struct fc_offer_run *run,
     struct change_scan scan = {
         .run = run, .has_watchers = fc_docs_count(survey->stored.of[FC_OFFERS_TRACKED]) > 0};
     const struct fc_docs *const changed[] = {survey->appeared, survey->status_changed};
-    enum fc_err err = fc_evidence_exists(run, NULL, &scan.has_evidence);
+    enum fc_err err = fc_evidence_exists(run, nullptr, &scan.has_evidence);
     if (!scan.has_watchers && !scan.has_evidence)
         return err;
 
@@ -216,7 +216,7 @@ static enum fc_err add_common(struct fc_docs *to, const struct fc_docs *a, const
 /* Replaces the contents of `docs`. Intersecting with NULL empties a set. */
 static void assign_set(struct fc_docs *docs, const struct fc_docs *with)
 {
-    fc_docs_and(docs, NULL);
+    fc_docs_and(docs, nullptr);
     fc_docs_or(docs, with);
 }
 
@@ -244,7 +244,7 @@ enum fc_err fc_offer_survey_apply(struct fc_offer_run *run, const struct fc_offe
     if (err == FC_OK)
         err = record_changed_documents(run, survey, due);
     if (err == FC_OK)
-        err = fc_offer_survey_mark_due(run, NULL, 0, sets);
+        err = fc_offer_survey_mark_due(run, nullptr, 0, sets);
     if (err != FC_OK)
         return err;
     return add_common(sets->of[FC_OFFERS_FRESH], survey->appeared, due);
@@ -320,9 +320,9 @@ static enum fc_err match_filtered(struct matcher *matcher, struct fc_offer_run *
     if (!fc_watch_filters_may_match(filters, section, matcher->few_names, matcher->few_count))
         return FC_OK;
     if (fc_watch_filters_has(filters, section))
-        return match_sections(matcher, txn, section, section, NULL);
+        return match_sections(matcher, txn, section, section, nullptr);
 
-    struct fc_buf all_names = {0};
+    struct fc_buf all_names = {};
     const enum fc_err err = match_sections(matcher, txn, section, section, &all_names);
     if (err == FC_OK && !all_names.failed)
         fc_watch_filters_set(filters, section, fc_buf_span(&all_names));
@@ -335,7 +335,7 @@ static enum fc_err match_stored(struct matcher *matcher, struct fc_offer_run *ru
                                 const struct fc_docs *tracked)
 {
     if (!run->watch_filters || fc_docs_count(run->triggers.names) > FEW_NAMES)
-        return match_sections(matcher, run->layers[0].txn, 0, UINT32_MAX, NULL);
+        return match_sections(matcher, run->layers[0].txn, 0, UINT32_MAX, nullptr);
 
     enum fc_err err = FC_OK;
     uint32_t below = UINT32_MAX, doc;
@@ -369,9 +369,9 @@ enum fc_err fc_offer_survey_mark_due(struct fc_offer_run *run, const struct fc_o
     fc_docs_or(sets->of[FC_OFFERS_URGENT], triggers->urgent_docs);
 
     /* Intersecting with NULL empties a set. */
-    fc_docs_and(triggers->names, NULL);
-    fc_docs_and(triggers->urgent_names, NULL);
-    fc_docs_and(triggers->docs, NULL);
-    fc_docs_and(triggers->urgent_docs, NULL);
+    fc_docs_and(triggers->names, nullptr);
+    fc_docs_and(triggers->urgent_names, nullptr);
+    fc_docs_and(triggers->docs, nullptr);
+    fc_docs_and(triggers->urgent_docs, nullptr);
     return err;
 }

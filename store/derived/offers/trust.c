@@ -71,7 +71,7 @@ static enum fc_err find_trusted_list(struct fc_offer_run *run, struct fc_span do
 static enum fc_err add_version(struct versions *versions, struct fc_span document,
                                const struct fc_hash *digest)
 {
-    struct fc_list_credential list = {0};
+    struct fc_list_credential list = {};
     struct fc_trust trust;
     enum fc_err err =
         find_trusted_list(versions->run, document, digest, &versions->arena, &list, &trust);
@@ -109,7 +109,7 @@ static int compare_newest_first(const void *a, const void *b)
 /* Adds the newest versions that entries in feeds contain. */
 static enum fc_err add_carried(struct versions *versions, struct fc_offer_name name)
 {
-    struct fc_buf found = {0};
+    struct fc_buf found = {};
     enum fc_err err = fc_evidence_find(versions->run, name, &no_preferred_feed, SIZE_MAX, &found);
     struct fc_evidence_row *rows = (struct fc_evidence_row *)(void *)found.data;
     const size_t count = found.len / sizeof *rows;
@@ -131,7 +131,7 @@ static enum fc_err add_carried(struct versions *versions, struct fc_offer_name n
 /* Adds the replica's own copies (kept_lists.h). */
 static enum fc_err add_kept(struct versions *versions, struct fc_offer_name name)
 {
-    struct fc_buf found = {0};
+    struct fc_buf found = {};
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < versions->run->layer_count && err == FC_OK; i++)
         err = fc_kept_lists_find(versions->run->layers[i].read.txn, &name, &found);
@@ -187,7 +187,7 @@ enum fc_err fc_trust_find_newest_list(struct fc_offer_run *run, struct fc_offer_
 static enum fc_err check_carried(struct fc_offer_run *run, const struct fc_kept_list *kept,
                                  bool *is_carried)
 {
-    struct fc_buf found = {0};
+    struct fc_buf found = {};
     const enum fc_err err = fc_evidence_find(run, kept->name, &no_preferred_feed, SIZE_MAX, &found);
     const struct fc_evidence_row *rows = (const struct fc_evidence_row *)(void *)found.data;
     *is_carried = false;
@@ -201,7 +201,7 @@ static enum fc_err check_carried(struct fc_offer_run *run, const struct fc_kept_
 static enum fc_err append_if_uncarried(struct fc_offer_run *run, const struct fc_kept_list *kept,
                                        struct fc_buf *out)
 {
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     struct fc_list_credential list;
     struct fc_trust trust;
     bool is_carried;
@@ -219,8 +219,8 @@ static enum fc_err append_if_uncarried(struct fc_offer_run *run, const struct fc
 
 enum fc_err fc_trust_find_uncarried_list(struct fc_offer_run *run, struct fc_buf *out)
 {
-    struct fc_buf found = {0};
-    enum fc_err err = fc_kept_lists_find(run->layers[0].read.txn, NULL, &found);
+    struct fc_buf found = {};
+    enum fc_err err = fc_kept_lists_find(run->layers[0].read.txn, nullptr, &found);
     const struct fc_kept_list *lists = (const struct fc_kept_list *)(void *)found.data;
     for (size_t i = 0; i < found.len / sizeof *lists && err == FC_OK && out->len == 0; i++)
         err = append_if_uncarried(run, &lists[i], out);

@@ -82,7 +82,7 @@ static enum fc_err watch_evidence(struct attempt *attempt)
     bool has_any_evidence = false;
     enum fc_err err = fc_layer_subject(attempt->run->layers, offer->doc, &subject);
     if (err == FC_OK)
-        err = fc_evidence_exists(attempt->run, NULL, &has_any_evidence);
+        err = fc_evidence_exists(attempt->run, nullptr, &has_any_evidence);
 
     const struct fc_offer_name names[] = {
         fc_offer_name_of_labelled(&offer->entry.key_hash),

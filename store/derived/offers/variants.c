@@ -20,9 +20,9 @@ static enum fc_err keep(struct fc_offer_run *run, const struct fc_buf *bytes, st
 static enum fc_err examine_service(struct fc_offer_run *run, const struct fc_stored_entry *stored,
                                    struct fc_arena *arena, struct service *out)
 {
-    struct fc_offer_job job = {0};
+    struct fc_offer_job job = {};
     struct fc_document document;
-    struct fc_buf claims = {0};
+    struct fc_buf claims = {};
     enum fc_err err = fc_assembly_describe(run, &job, stored, &document);
     if (err == FC_OK) {
         err = fc_attest_offer(&(struct fc_attester){
@@ -41,9 +41,9 @@ static enum fc_err examine_service(struct fc_offer_run *run, const struct fc_sto
 static enum fc_err add_service(struct fc_offer_run *run, const struct fc_hash *participant,
                                const char *iri, struct fc_span key)
 {
-    struct service service = {0};
+    struct service service = {};
     struct fc_stored_entry stored;
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     enum fc_err err = fc_assembly_read_service(run, participant, iri, &arena, &stored);
     if (err == FC_OK)
         err = examine_service(run, &stored, &arena, &service);
@@ -58,7 +58,7 @@ enum fc_err fc_variant_inherit(struct fc_attester *attester)
     struct fc_offer_run *run = attester->run;
     const struct fc_hash *participant = &attester->stored->participant;
     const struct fc_description *size = &attester->document->about;
-    const char *addition = NULL;
+    const char *addition = nullptr;
     if (!size->has_inherited)
         return FC_OK;
     const struct fc_hash hash =
@@ -75,6 +75,6 @@ enum fc_err fc_variant_inherit(struct fc_attester *attester)
     if (service->attestations.len > 0)
         err = fc_size_addition(service->claims, size, &addition);
     attester->inherited = service->attestations;
-    attester->differs_from_service = addition != NULL;
+    attester->differs_from_service = addition != nullptr;
     return err;
 }

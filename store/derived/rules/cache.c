@@ -22,7 +22,7 @@ bool fc_ruleset_ruling(const struct fc_ledger *ledger, struct fc_ruleset_ruling 
 {
     const struct fc_held *first = fc_ledger_charter_version(ledger, 1);
     const struct fc_hash name = fc_key_hash(fc_span_str(FC_RULESET_SECTION));
-    *out = (struct fc_ruleset_ruling){0};
+    *out = (struct fc_ruleset_ruling){};
     if (!first)
         return false;
     /* The first charter's hash is the federation's id. A rule is encoded as a takedown record,
@@ -45,7 +45,7 @@ static bool is_permanent(enum fc_err err)
 
 static void load_rules(struct fc_replica *replica, struct load_result *result)
 {
-    struct fc_buf data = {0};
+    struct fc_buf data = {};
     result->err = fc_rules_section(replica, fc_span_str(FC_RULESET_SECTION), &data);
     if (result->err == FC_OK)
         result->err = fc_ruleset_create(fc_buf_span(&data), &result->rules, &result->error);
@@ -73,7 +73,7 @@ enum fc_err fc_ruleset_in_force(struct fc_replica *replica, bool wait, struct fc
                                 struct fc_error *error)
 {
     struct fc_ruleset_ruling ruling;
-    *out = NULL;
+    *out = nullptr;
     if (!fc_ruleset_ruling(fc_replica_ledger(replica), &ruling))
         return FC_E_MISSING;
 
@@ -97,6 +97,6 @@ void fc_ruleset_cache_clear(void)
 {
     pthread_mutex_lock(&mutex);
     fc_ruleset_release(kept.rules);
-    kept = (struct load_result){0};
+    kept = (struct load_result){};
     pthread_mutex_unlock(&mutex);
 }

@@ -54,7 +54,7 @@ enum fc_err fc_document_validator_create(struct fc_ruleset *rules,
 {
     struct fc_document_validator *validator = calloc(1, sizeof *validator);
     enum fc_err err = validator ? fc_rdf_create(&validator->graph) : FC_E_NOMEM;
-    *out = NULL;
+    *out = nullptr;
     if (err != FC_OK) {
         free(validator);
         return err;
@@ -121,7 +121,7 @@ static enum fc_err read_statements(struct validation *run, struct fc_span conten
 /* Determines the entry's kind, and ends the validation if no shapes can apply to it. */
 static enum fc_err find_kind(struct validation *run, const struct fc_statements *statements)
 {
-    struct fc_description about = {0};
+    struct fc_description about = {};
     struct fc_describer describer = {
         .arena = &run->validator->scratch, .statements = statements, .result = &about};
     fc_desc_map_nodes(&describer);
@@ -263,7 +263,7 @@ static enum fc_err apply_shapes(struct validation *run)
     enum fc_err err = *shacl ? FC_OK : fc_shacl_validator_create(profile->shapes, shacl);
     fc_rdf_sort(validator->graph);
     if (err == FC_OK)
-        err = fc_shacl_validate(*shacl, validator->graph, NULL, &report);
+        err = fc_shacl_validate(*shacl, validator->graph, nullptr, &report);
     if (err == FC_OK)
         err = collect_results(run, profile, &report);
     if (err != FC_OK)
@@ -298,7 +298,7 @@ enum fc_err fc_document_validator_run(struct fc_document_validator *validator,
 
 static void text_or_null(struct fc_json *json, const char *key, const char *text)
 {
-    fc_json_text(json, key, text && text[0] ? text : NULL);
+    fc_json_text(json, key, text && text[0] ? text : nullptr);
 }
 
 void fc_conformance_json(struct fc_json *json, const struct fc_conformance *result)
@@ -312,7 +312,7 @@ void fc_conformance_json(struct fc_json *json, const struct fc_conformance *resu
     fc_json_uint(json, "external", result->external);
     fc_json_array(json, "results");
     for (uint32_t i = 0; i < result->result_count; i++)
-        fc_violation_json(json, NULL, &result->results[i]);
+        fc_violation_json(json, nullptr, &result->results[i]);
     fc_json_end(json);
 }
 

@@ -7,7 +7,7 @@
 void fc_entry_validator_finish(struct fc_entry_validator *entry_validator)
 {
     fc_document_validator_destroy(entry_validator->validator);
-    entry_validator->validator = NULL;
+    entry_validator->validator = nullptr;
     fc_buf_finish(&entry_validator->content);
     fc_buf_finish(&entry_validator->row);
 }
@@ -31,7 +31,7 @@ enum fc_err fc_entry_validator_load_rules(struct fc_entry_validator *entry_valid
                                           struct fc_error *error)
 {
     struct fc_ruleset_ruling ruling;
-    struct fc_ruleset *rules = NULL;
+    struct fc_ruleset *rules = nullptr;
     struct fc_replica *replica;
     enum fc_err err = fc_entry_validator_read_begin(entry_validator, &replica);
     if (err != FC_OK)
@@ -40,7 +40,7 @@ enum fc_err fc_entry_validator_load_rules(struct fc_entry_validator *entry_valid
     if (!entry_validator->validator || !fc_ruleset_ruling(fc_replica_ledger(replica), &ruling) ||
         !fc_hash_eq(&ruling.hash, &entry_validator->rules)) {
         fc_document_validator_destroy(entry_validator->validator);
-        entry_validator->validator = NULL;
+        entry_validator->validator = nullptr;
         err = fc_ruleset_in_force(replica, wait, &rules, error);
     }
     fc_entry_validator_read_end(entry_validator);

@@ -12,7 +12,7 @@ static enum fc_err merge_files(const struct fc_ruleset_files *files, enum fc_rul
     enum fc_err err = fc_rdf_create(graph);
     for (uint32_t i = 0; i < files->count && err == FC_OK; i++)
         if (files->items[i].role == role && files->items[i].kinds >> kind & 1)
-            err = fc_ruleset_file_read(&files->items[i], *graph, NULL, error);
+            err = fc_ruleset_file_read(&files->items[i], *graph, nullptr, error);
     if (err == FC_OK)
         fc_rdf_sort(*graph);
     return err;
@@ -50,7 +50,7 @@ enum fc_err fc_ruleset_profile_init(struct fc_ruleset_profile *profile,
                                     const struct fc_ruleset_files *files, unsigned kind,
                                     struct fc_error *error)
 {
-    *profile = (struct fc_ruleset_profile){0};
+    *profile = (struct fc_ruleset_profile){};
     enum fc_err err = merge_files(files, FC_RULESET_SHAPES, kind, &profile->graph, error);
     for (uint32_t i = 0; i < files->count; i++)
         if (files->items[i].role == FC_RULESET_SHAPES && files->items[i].kinds >> kind & 1)
@@ -70,7 +70,7 @@ void fc_ruleset_profile_finish(struct fc_ruleset_profile *profile)
     fc_rdf_destroy(profile->graph);
     fc_rdf_destroy(profile->vocabulary);
     free(profile->namespaces);
-    *profile = (struct fc_ruleset_profile){0};
+    *profile = (struct fc_ruleset_profile){};
 }
 
 /* Returns whether the term is the subject of any statement in the graph. */

@@ -157,8 +157,8 @@ static enum fc_err check_graph(struct loader *loader, uint32_t index)
 {
     const struct fc_ruleset_file *file = &loader->rules->files.items[index];
     struct fc_ruleset_counts *counts = &loader->rules->counts[index];
-    struct fc_rdf_diagnostics diagnostics = {0};
-    struct fc_rdf *graph = NULL;
+    struct fc_rdf_diagnostics diagnostics = {};
+    struct fc_rdf *graph = nullptr;
     enum fc_err err = fc_rdf_create(&graph);
     if (err == FC_OK)
         err = fc_ruleset_file_read(file, graph, &diagnostics, loader->error);
@@ -234,7 +234,7 @@ static enum fc_err compile_kind(struct loader *loader, unsigned kind)
 static enum fc_err decode_section(struct fc_ruleset *rules, struct fc_span data,
                                   struct fc_error *error)
 {
-    struct fc_buf manifest = {0};
+    struct fc_buf manifest = {};
     fc_buf_put(&rules->data, data);
     enum fc_err err = rules->data.failed ? FC_E_NOMEM : fc_manifest_write(data, &manifest);
     rules->hash = fc_piece_hash(fc_buf_span(&manifest));
@@ -288,7 +288,7 @@ enum fc_err fc_ruleset_create(struct fc_span data, struct fc_ruleset **out, stru
         fc_error_set(error, err, "%s", fc_err_text(err));
     if (err != FC_OK)
         fc_ruleset_release(loader.rules);
-    *out = err == FC_OK ? loader.rules : NULL;
+    *out = err == FC_OK ? loader.rules : nullptr;
     return err;
 }
 
@@ -335,24 +335,24 @@ struct fc_ruleset_counts fc_ruleset_counts(const struct fc_ruleset *rules, uint3
 
 const char *fc_ruleset_warning(const struct fc_ruleset *rules, uint32_t index)
 {
-    return index < rules->warning_count ? rules->warnings[index] : NULL;
+    return index < rules->warning_count ? rules->warnings[index] : nullptr;
 }
 
 const struct fc_ruleset_profile *fc_ruleset_profile(const struct fc_ruleset *rules, unsigned kind)
 {
-    return kind < FC_RULESET_KINDS ? rules->profiles[kind] : NULL;
+    return kind < FC_RULESET_KINDS ? rules->profiles[kind] : nullptr;
 }
 
 const struct fc_rdf *fc_ruleset_vocabulary_graph(const struct fc_ruleset *rules, unsigned kind)
 {
     const struct fc_ruleset_profile *profile = fc_ruleset_profile(rules, kind);
-    return profile ? profile->vocabulary : NULL;
+    return profile ? profile->vocabulary : nullptr;
 }
 
 const struct fc_shacl_shapes *fc_ruleset_shapes(const struct fc_ruleset *rules, unsigned kind)
 {
     const struct fc_ruleset_profile *profile = fc_ruleset_profile(rules, kind);
-    return profile ? profile->shapes : NULL;
+    return profile ? profile->shapes : nullptr;
 }
 
 enum fc_err fc_ruleset_context(const struct fc_ruleset *rules, struct fc_span url,

@@ -13,7 +13,7 @@ enum { FORMAT = 1, FILE_FIELDS = 6, WORD_BYTES = 64 };
 /* In byte order, which is also their order in the encoding. */
 static const char *const kinds[FC_RULESET_KINDS + 1] = {
     "compliance", "credential",  "data service", "dataset", "did",
-    "other",      "participant", "resource",     "service", NULL};
+    "other",      "participant", "resource",     "service", nullptr};
 
 const char *fc_ruleset_role_name(enum fc_ruleset_role role)
 {
@@ -74,7 +74,7 @@ static void decode_file(struct fc_unpack *in, struct fc_ruleset_file *file)
 enum fc_err fc_ruleset_decode(struct fc_span data, struct fc_ruleset_files *out)
 {
     struct fc_unpack in;
-    *out = (struct fc_ruleset_files){0};
+    *out = (struct fc_ruleset_files){};
     fc_unpack_init(&in, data);
     uint32_t fields = fc_unpack_array(&in, 1, UINT32_MAX);
     uint64_t format = fc_unpack_uint(&in, UINT64_MAX);
@@ -130,7 +130,7 @@ enum fc_err fc_ruleset_encode(const struct fc_ruleset_files *files, struct fc_bu
 void fc_ruleset_files_finish(struct fc_ruleset_files *files)
 {
     free(files->items);
-    *files = (struct fc_ruleset_files){0};
+    *files = (struct fc_ruleset_files){};
 }
 
 /* The index of the first file whose name is not lower. */
@@ -146,7 +146,8 @@ const struct fc_ruleset_file *fc_ruleset_files_find(const struct fc_ruleset_file
                                                     struct fc_span name)
 {
     uint32_t at = lower_bound(files, name);
-    return at < files->count && fc_span_eq(files->items[at].name, name) ? &files->items[at] : NULL;
+    return at < files->count && fc_span_eq(files->items[at].name, name) ? &files->items[at]
+                                                                        : nullptr;
 }
 
 enum fc_err fc_ruleset_files_put(struct fc_ruleset_files *files, const struct fc_ruleset_file *file)

@@ -68,7 +68,7 @@ static enum fc_err parse_rdf(const struct fc_ruleset_file *file, struct fc_rdf *
 enum fc_err fc_ruleset_file_read(const struct fc_ruleset_file *file, struct fc_rdf *graph,
                                  struct fc_rdf_diagnostics *diagnostics, struct fc_error *error)
 {
-    struct fc_rdf_diagnostics ignored = {0};
+    struct fc_rdf_diagnostics ignored = {};
     if (!diagnostics)
         diagnostics = &ignored;
     enum fc_err err = parse_rdf(file, graph, diagnostics, error);
@@ -91,10 +91,10 @@ enum fc_err fc_ruleset_file_read(const struct fc_ruleset_file *file, struct fc_r
 static enum fc_err read_context(const struct fc_ruleset_file *file, bool *only_context,
                                 struct fc_error *error)
 {
-    struct fc_arena arena = {0};
-    struct fc_error problem = {0};
-    const struct fc_json_view *top = NULL;
-    enum fc_err err = fc_json_view_read(&arena, file->content, NULL, &top, &problem);
+    struct fc_arena arena = {};
+    struct fc_error problem = {};
+    const struct fc_json_view *top = nullptr;
+    enum fc_err err = fc_json_view_read(&arena, file->content, nullptr, &top, &problem);
     if (err != FC_OK && err != FC_E_NOMEM)
         err = fc_ruleset_file_fail(file, error, "line %u: %s", problem.line, problem.text);
     else if (err == FC_OK && !fc_json_view_get(top, "@context"))
@@ -169,7 +169,7 @@ static bool has_named_subject(const struct fc_rdf *graph)
  * says nothing about any IRI, in which case it remains a context. */
 enum fc_err fc_ruleset_file_detect_role(struct fc_ruleset_file *file, struct fc_error *error)
 {
-    struct fc_rdf *graph = NULL;
+    struct fc_rdf *graph = nullptr;
     bool only_context = false;
     enum fc_err err = FC_OK;
     if (syntax_of(file->media_type) == FC_RDF_JSON_LD)
@@ -181,7 +181,7 @@ enum fc_err fc_ruleset_file_detect_role(struct fc_ruleset_file *file, struct fc_
     const bool has_context = err == FC_OK && syntax_of(file->media_type) == FC_RDF_JSON_LD;
     err = fc_rdf_create(&graph);
     if (err == FC_OK)
-        err = fc_ruleset_file_read(file, graph, NULL, error);
+        err = fc_ruleset_file_read(file, graph, nullptr, error);
     if (err == FC_OK) {
         fc_rdf_sort(graph);
         const struct fc_ruleset_counts counts = fc_ruleset_file_count(graph);
@@ -197,7 +197,7 @@ enum fc_err fc_ruleset_file_detect_role(struct fc_ruleset_file *file, struct fc_
 static struct fc_span normalise_url(struct fc_span url)
 {
     static const char *const schemes[] = {"http://", "https://"};
-    const uint8_t *fragment = url.len ? memchr(url.data, '#', url.len) : NULL;
+    const uint8_t *fragment = url.len ? memchr(url.data, '#', url.len) : nullptr;
     if (fragment)
         url.len = (size_t)(fragment - url.data);
     while (url.len > 0 && url.data[url.len - 1] == '/')

@@ -21,7 +21,7 @@ static void kinds_json(struct fc_json *json, const char *key, unsigned kinds)
     fc_json_array(json, key);
     for (unsigned kind = 0; kind < FC_RULESET_KINDS; kind++)
         if (kinds >> kind & 1)
-            fc_json_text(json, NULL, fc_ruleset_kind_name(kind));
+            fc_json_text(json, nullptr, fc_ruleset_kind_name(kind));
     fc_json_end(json);
 }
 
@@ -29,7 +29,7 @@ static void warnings_json(struct fc_json *json, const struct fc_ruleset *rules)
 {
     fc_json_array(json, "warnings");
     for (uint32_t i = 0; rules && fc_ruleset_warning(rules, i); i++)
-        fc_json_text(json, NULL, fc_ruleset_warning(rules, i));
+        fc_json_text(json, nullptr, fc_ruleset_warning(rules, i));
     fc_json_end(json);
 }
 
@@ -53,10 +53,10 @@ static void write_file_members(struct fc_json *json, const struct fc_ruleset *ru
 
 static void files_json(struct fc_json *json, const struct fc_ruleset *rules, const char *href)
 {
-    struct fc_buf link = {0};
+    struct fc_buf link = {};
     fc_json_array(json, "files");
     for (uint32_t i = 0; rules && i < fc_ruleset_files(rules)->count; i++) {
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         write_file_members(json, rules, i);
         if (href) {
             fc_buf_clear(&link);
@@ -74,7 +74,7 @@ void fc_ruleset_status_json(struct fc_json *json, const struct fc_ruleset_status
                             const char *href)
 {
     const bool unusable = strcmp(state_name(status->err), "unusable") == 0;
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "state", state_name(status->err));
     if (status->err == FC_E_MISSING) {
         fc_json_null(json, "hash");
@@ -87,7 +87,7 @@ void fc_ruleset_status_json(struct fc_json *json, const struct fc_ruleset_status
         fc_json_uint(json, "serial", status->ruling.serial);
         fc_json_span(json, "reason", status->ruling.reason);
     }
-    fc_json_text(json, "problem", unusable ? status->error.text : NULL);
+    fc_json_text(json, "problem", unusable ? status->error.text : nullptr);
     kinds_json(json, "kinds", status->rules ? fc_ruleset_kinds(status->rules) : 0);
     warnings_json(json, status->rules);
     files_json(json, status->rules, href);
@@ -163,7 +163,7 @@ static void next_name(struct difference *diff)
     for (int side = 0; side < SIDES; side++) {
         const struct fc_ruleset *rules = diff->rules[side];
         diff->index[side] = diff->next[side];
-        diff->files[side] = NULL;
+        diff->files[side] = nullptr;
         if (rules && diff->next[side] < fc_ruleset_files(rules)->count)
             diff->files[side] = &fc_ruleset_files(rules)->items[diff->next[side]];
     }
@@ -171,9 +171,9 @@ static void next_name(struct difference *diff)
     if (diff->files[BEFORE] && diff->files[AFTER]) {
         const int order = fc_span_cmp(diff->files[BEFORE]->name, diff->files[AFTER]->name);
         if (order < 0)
-            diff->files[AFTER] = NULL;
+            diff->files[AFTER] = nullptr;
         else if (order > 0)
-            diff->files[BEFORE] = NULL;
+            diff->files[BEFORE] = nullptr;
     }
 
     for (int side = 0; side < SIDES; side++)
@@ -221,7 +221,7 @@ void fc_ruleset_change_json(struct fc_json *json, const struct fc_ruleset *befor
     fc_json_array(json, "files");
     while (next_difference(&diff)) {
         const int side = diff.files[AFTER] ? AFTER : BEFORE;
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "change", change_name(&diff));
         write_file_members(json, diff.rules[side], diff.index[side]);
         kinds_json(json, "kinds_before", diff.files[BEFORE] ? diff.files[BEFORE]->kinds : 0);

@@ -5,7 +5,7 @@
 
 const char *fc_verdict_name(enum fc_verdict verdict)
 {
-    static const char *const names[FC_VERDICTS] = {NULL,      "yes",       "no",
+    static const char *const names[FC_VERDICTS] = {nullptr,   "yes",       "no",
                                                    "no_rule", "unchecked", "pending"};
     return names[verdict];
 }
@@ -64,7 +64,7 @@ static enum fc_err count_visible(struct fc_verdict_sets *sets, struct fc_verdict
 enum fc_err fc_verdict_count(struct fc_replica *replica, struct fc_verdict_counts *out)
 {
     struct fc_verdict_sets sets;
-    struct fc_digest digest = {0};
+    struct fc_digest digest = {};
     enum fc_err err = fc_verdict_sets_begin(&sets, replica);
     *out = (struct fc_verdict_counts){.rules = sets.rules};
     if (err == FC_OK && sets.has_rules && sets.txn) {

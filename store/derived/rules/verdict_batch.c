@@ -28,7 +28,7 @@ struct fc_verdict_item {
 
 bool fc_verdict_mark(const struct fc_replica *replica, struct fc_verdict_mark *mark)
 {
-    *mark = (struct fc_verdict_mark){0};
+    *mark = (struct fc_verdict_mark){};
     if (!fc_verdict_stamp(replica, &mark->stamp))
         return false;
     mark->arrivals = replica->state.index;
@@ -46,7 +46,7 @@ bool fc_verdict_mark_eq(const struct fc_verdict_mark *a, const struct fc_verdict
 void fc_verdict_batch_finish(struct fc_verdict_batch *batch)
 {
     free(batch->items);
-    *batch = (struct fc_verdict_batch){0};
+    *batch = (struct fc_verdict_batch){};
 }
 
 /* -- validating -------------------------------------------------------------------------------- */
@@ -232,7 +232,7 @@ static enum fc_err write_rows(struct fc_verdict_batch *batch, struct fc_index *i
  * stay. */
 static enum fc_err clear_violations(struct fc_index *index, const struct fc_verdict_item *item)
 {
-    struct fc_index_key prefix = fc_verdict_key_violation(item->generation, NULL);
+    struct fc_index_key prefix = fc_verdict_key_violation(item->generation, nullptr);
     struct fc_kv_scan scan = fc_kv_scan(index->txn, FC_TABLE_INDEX, fc_index_span(&prefix));
     while (fc_kv_scan_next(&scan) && scan.key.len > prefix.len + FC_VIOLATION_ID_BYTES) {
         struct fc_index_key key = fc_verdict_key_chunk(
@@ -313,13 +313,13 @@ enum fc_err fc_verdict_batch_store(struct fc_verdict_batch *batch, struct fc_rep
 enum fc_err fc_verdict_catch_up(struct fc_replica *replica)
 {
     struct fc_entry_validator validator = {.replica = replica};
-    struct fc_verdict_batch batch = {0};
+    struct fc_verdict_batch batch = {};
     if (!fc_verdict_mark(replica, &batch.mark))
         return FC_OK;
     enum fc_err err = FC_OK;
-    batch.more = fc_entry_validator_load_rules(&validator, true, NULL) == FC_OK;
+    batch.more = fc_entry_validator_load_rules(&validator, true, nullptr) == FC_OK;
     while (batch.more && err == FC_OK) {
-        err = fc_verdict_batch_validate(&batch, &validator, NULL, NULL, NULL);
+        err = fc_verdict_batch_validate(&batch, &validator, nullptr, nullptr, nullptr);
         if (err == FC_OK)
             err = fc_verdict_batch_store(&batch, replica);
     }

@@ -29,7 +29,7 @@ static enum fc_err end_json(struct fc_json *json, enum fc_err err, struct fc_buf
 static enum fc_err check_visible(struct fc_replica *replica, const struct fc_hash *participant,
                                  const struct fc_hash *key_hash, bool *restricted)
 {
-    struct fc_buf entry_buf = {0};
+    struct fc_buf entry_buf = {};
     struct fc_entry entry;
     enum fc_err err = fc_replica_entry(replica, participant, key_hash, &entry_buf, &entry);
     if (err == FC_OK && fc_replica_hidden(replica, participant, entry.version))
@@ -51,14 +51,14 @@ enum fc_err fc_verdict_explain(struct fc_replica *replica, const struct fc_hash 
                                const struct fc_hash *key_hash, bool wait, struct fc_buf *out)
 {
     struct fc_entry_validator validator = {.replica = replica};
-    struct fc_entry_validation result = {0};
+    struct fc_entry_validation result = {};
     bool restricted; /* an encrypted entry has no verdict */
     enum fc_err err = check_visible(replica, participant, key_hash, &restricted);
     if (err != FC_OK)
         return err;
 
     /* Validate the entry now. If the rules are unavailable, fall back on the stored verdict. */
-    err = restricted ? FC_OK : fc_entry_validator_load_rules(&validator, wait, NULL);
+    err = restricted ? FC_OK : fc_entry_validator_load_rules(&validator, wait, nullptr);
     if (err == FC_OK && !restricted)
         err = fc_entry_validator_run(&validator, participant, key_hash, &result);
     else if (are_rules_unavailable(err))
@@ -69,7 +69,7 @@ enum fc_err fc_verdict_explain(struct fc_replica *replica, const struct fc_hash 
 
     struct fc_json *json = fc_json_create();
     struct fc_ruleset_ruling ruling;
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "conforms", fc_verdict_name(result.verdict));
     if (!restricted && fc_ruleset_ruling(fc_replica_ledger(replica), &ruling))
         fc_json_hash(json, "rules", &ruling.hash);
@@ -178,7 +178,7 @@ static void insert_ranked_row(struct report *report, const struct fc_violation_i
  * numbers, under consecutive keys that end in the kind's id and a 2-byte chunk number. */
 static enum fc_err find_rows(struct report *report)
 {
-    struct fc_index_key prefix = fc_verdict_key_violation(report->generation, NULL);
+    struct fc_index_key prefix = fc_verdict_key_violation(report->generation, nullptr);
     struct fc_violation_id id = {{0}};
     struct fc_docs *docs = fc_docs_create();
     if (!docs)
@@ -191,7 +191,7 @@ static enum fc_err find_rows(struct report *report)
          * NULL. */
         if (memcmp(next, id.b, sizeof id.b) != 0) {
             insert_ranked_row(report, &id, docs);
-            fc_docs_and(docs, NULL);
+            fc_docs_and(docs, nullptr);
             memcpy(id.b, next, sizeof id.b);
         }
         scan.err = fc_docs_unpack(docs, (uint32_t)chunk[0] << 8 | chunk[1], scan.value);
@@ -205,7 +205,7 @@ static enum fc_err find_rows(struct report *report)
 static enum fc_err describe_rows_of_doc(struct report *report, struct fc_entry_validator *validator,
                                         uint32_t doc)
 {
-    struct fc_entry_validation result = {0};
+    struct fc_entry_validation result = {};
     struct fc_index_doc location;
     enum fc_err err = fc_index_doc_get(report->sets.txn, doc, &location);
     if (err == FC_OK)
@@ -218,7 +218,7 @@ static enum fc_err describe_rows_of_doc(struct report *report, struct fc_entry_v
                 memcmp(row->id.b, id.b, sizeof id.b) != 0)
                 continue;
             struct fc_json *json = fc_json_create();
-            fc_violation_json(json, NULL, &result.details.results[i]);
+            fc_violation_json(json, nullptr, &result.details.results[i]);
             err = fc_json_write(json, &row->violation);
             fc_json_destroy(json);
         }
@@ -230,7 +230,7 @@ static enum fc_err describe_rows(struct report *report, bool wait)
 {
     struct fc_entry_validator validator = {.replica = report->sets.replica};
     enum fc_err err =
-        report->count > 0 ? fc_entry_validator_load_rules(&validator, wait, NULL) : FC_OK;
+        report->count > 0 ? fc_entry_validator_load_rules(&validator, wait, nullptr) : FC_OK;
     for (uint32_t i = 0; i < report->count && err == FC_OK; i++)
         if (report->rows[i].violation.len == 0)
             err = describe_rows_of_doc(report, &validator, report->rows[i].examples[0]);
@@ -241,14 +241,14 @@ static enum fc_err describe_rows(struct report *report, bool wait)
 static enum fc_err put_example(const struct report *report, uint32_t doc, struct fc_json *json)
 {
     struct fc_index_doc location;
-    struct fc_buf entry_buf = {0};
+    struct fc_buf entry_buf = {};
     struct fc_entry entry;
     enum fc_err err = fc_index_doc_get(report->sets.txn, doc, &location);
     if (err == FC_OK)
         err = fc_entry_get(report->sets.txn, location.generation, &location.key_hash, &entry_buf,
                            &entry);
     if (err == FC_OK) {
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_span(json, "key", entry.key);
         fc_json_hash(json, "key_hash", &entry.key_hash);
         fc_json_end(json);
@@ -262,7 +262,7 @@ static enum fc_err put_report(const struct report *report, struct fc_buf *out)
     struct fc_json *json = fc_json_create();
     enum fc_err err = FC_OK;
     uint64_t others = report->others;
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_hash(json, "participant", &report->scope->participant);
     fc_verdict_counts_json(json, &report->counts);
     fc_json_array(json, "violations");
@@ -271,7 +271,7 @@ static enum fc_err put_report(const struct report *report, struct fc_buf *out)
             others++;
             continue;
         }
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_uint(json, "count", row->count);
         fc_json_made(json, "violation", fc_buf_span(&row->violation)); /* inserts finished JSON */
         fc_json_array(json, "examples");

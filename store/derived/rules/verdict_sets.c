@@ -76,7 +76,7 @@ void fc_verdict_sets_end(struct fc_verdict_sets *sets)
 {
     if (sets->txn)
         fc_replica_read_end(&sets->read);
-    sets->txn = NULL;
+    sets->txn = nullptr;
 }
 
 enum fc_err fc_verdict_sets_get(const struct fc_verdict_sets *sets, uint32_t doc,
@@ -182,11 +182,11 @@ static enum fc_err subtract_sets(const struct fc_verdict_sets *sets, enum fc_ver
 enum fc_err fc_verdict_sets_keep(const struct fc_verdict_sets *sets, enum fc_verdict verdict,
                                  struct fc_docs *docs)
 {
-    struct fc_docs *set = NULL;
+    struct fc_docs *set = nullptr;
     /* Without rules, every document counts as "no_rule". Intersecting with NULL empties the set. */
     if (!sets->has_rules) {
         if (verdict != FC_VERDICT_NO_RULE)
-            fc_docs_and(docs, NULL);
+            fc_docs_and(docs, nullptr);
         return FC_OK;
     }
     /* A document is pending if it has none of the other verdicts. */
@@ -211,7 +211,7 @@ enum fc_err fc_verdict_sets_count(const struct fc_verdict_sets *sets, const stru
     uint64_t left = fc_docs_count(docs);
     counts[FC_VERDICT_NONE] = 0;
     for (enum fc_verdict verdict = FC_VERDICT_YES; verdict < FC_VERDICT_PENDING; verdict++) {
-        struct fc_docs *set = NULL;
+        struct fc_docs *set = nullptr;
         if (err == FC_OK)
             err = read_set(sets, verdict, &set);
         counts[verdict] = fc_docs_count_and(docs, set);

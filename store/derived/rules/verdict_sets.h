@@ -12,7 +12,7 @@
 #include "store/derived/rules/verdict.h"
 #include "store/index/postings/verdict_rows.h"
 
-_Static_assert((int)FC_VERDICT_SETS == (int)FC_VERDICT_PENDING, "every verdict has a set");
+static_assert((int)FC_VERDICT_SETS == (int)FC_VERDICT_PENDING, "every verdict has a set");
 
 struct fc_verdict_sets { /* must not be moved */
     struct fc_replica *replica;

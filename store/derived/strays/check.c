@@ -41,7 +41,7 @@ static void destroy_cache(void *data)
 static const void *cache_get(const struct fc_replica *replica, const struct cache_key *key)
 {
     const struct cache *cache = replica->strays.data;
-    return cache ? fc_hash_map_get(&cache->map, fc_span(key, sizeof *key)) : NULL;
+    return cache ? fc_hash_map_get(&cache->map, fc_span(key, sizeof *key)) : nullptr;
 }
 
 /* Stores a summary. The cache is created on first use, and the replica then owns it. A full cache
@@ -144,7 +144,7 @@ static enum fc_err check_refers_to(struct fc_stray_check *check, const struct fc
 
     const struct reference wanted = reference_of(fc_part_digits(part->key));
     *refers = bsearch(&wanted, references->sorted, fc_get_be32(references->count), sizeof wanted,
-                      compare_references) != NULL;
+                      compare_references) != nullptr;
     return FC_OK;
 }
 

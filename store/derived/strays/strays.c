@@ -64,7 +64,7 @@ static enum fc_err read_part_rows(const struct fc_stray_check *check,
  * hash of the main entry. */
 static enum fc_err walk_rows(struct walk *walk, const struct fc_part_row *rows, size_t count)
 {
-    struct fc_buf entry_buf = {0};
+    struct fc_buf entry_buf = {};
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         struct fc_entry part;
@@ -87,8 +87,8 @@ static enum fc_err step_by_index(struct walk *walk)
 {
     const struct fc_part_row last = {walk->cursor->main_entry, walk->cursor->part};
     const bool has_begun = walk->cursor->order != FC_STRAYS_AT_START;
-    struct fc_buf rows = {0};
-    enum fc_err err = read_part_rows(&walk->check, has_begun ? &last : NULL, STEP_PARTS, &rows);
+    struct fc_buf rows = {};
+    enum fc_err err = read_part_rows(&walk->check, has_begun ? &last : nullptr, STEP_PARTS, &rows);
     const size_t count = rows.len / sizeof last;
     if (err == FC_OK)
         err = walk_rows(walk, (const void *)rows.data, count);
@@ -116,7 +116,7 @@ static enum fc_err step_by_entry(struct walk *walk)
     const bool has_begun = walk->cursor->order != FC_STRAYS_AT_START;
     walk->entries_left = (size_t)STEP_PARTS * ROWS_PER_PART;
     const enum fc_err err = fc_replica_entries_all(walk->check.replica, walk->check.participant,
-                                                   has_begun ? &last : NULL, walk_entry, walk);
+                                                   has_begun ? &last : nullptr, walk_entry, walk);
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
@@ -151,18 +151,18 @@ static enum fc_err count_unless_taken_down(void *ctx, const struct fc_entry *ent
 enum fc_err fc_strays_count(struct fc_replica *replica, const struct fc_hash *participant,
                             struct fc_strays_budget *budget, uint64_t *out)
 {
-    struct fc_strays_cursor cursor = {0};
+    struct fc_strays_cursor cursor = {};
     struct walk walk = {.check = {.replica = replica, .participant = participant, .budget = budget},
                         .cursor = &cursor,
                         .each = count_unless_taken_down,
                         .ctx = out};
-    struct fc_buf rows = {0};
+    struct fc_buf rows = {};
     *out = 0;
     if (!has_index(replica))
         return FC_E_AGAIN;
 
     /* Ask for one row more than the budget allows, to detect a feed that exceeds it. */
-    enum fc_err err = read_part_rows(&walk.check, NULL, budget->parts + 1, &rows);
+    enum fc_err err = read_part_rows(&walk.check, nullptr, budget->parts + 1, &rows);
     const size_t count = rows.len / sizeof(struct fc_part_row);
     if (err == FC_OK && count > budget->parts) {
         /* The feed has too many parts to test. Charge only for reading its index rows, so that the

@@ -48,7 +48,7 @@ enum fc_err fc_derived_put(struct fc_replica *derived, const struct fc_hash *par
         return err;
 
     err = fc_entry_get(derived->txn, row.feed.generation, &next.key_hash, &derived->old, &old);
-    const struct fc_entry_put put = {.old = err == FC_OK ? &old : NULL,
+    const struct fc_entry_put put = {.old = err == FC_OK ? &old : nullptr,
                                      .entry = &next,
                                      .frame = fc_buf_span(&derived->frame),
                                      .plain = document};

@@ -56,7 +56,7 @@ enum fc_err fc_feed_stamp_read(struct fc_replica *source, struct fc_span takedow
     struct fc_replica_row row;
     struct fc_index_generation visibility = {.participant = *participant};
     enum fc_err err = fc_replica_row_get(source, participant, &row);
-    *out = (struct fc_feed_stamp){0};
+    *out = (struct fc_feed_stamp){};
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
     /* This sets `contested` and `seen_max`, the last visible version, from the ledger. */
@@ -76,7 +76,7 @@ enum fc_err fc_feed_stamp_read(struct fc_replica *source, struct fc_span takedow
 
 bool fc_feed_stamp_eq(const struct fc_feed_stamp *a, const struct fc_feed_stamp *b)
 {
-    _Static_assert(sizeof *a == 8 * sizeof(uint64_t) + 2 * sizeof a->head, "it has no padding");
+    static_assert(sizeof *a == 8 * sizeof(uint64_t) + 2 * sizeof a->head, "it has no padding");
     return memcmp(a, b, sizeof *a) == 0;
 }
 

@@ -86,7 +86,7 @@ static enum fc_err seek_after(struct fc_kv_cursor *cursor, size_t prefix_len,
 enum fc_err fc_note_next(struct fc_replica *derived, size_t prefix_len, struct fc_note_key *key)
 {
     struct fc_replica_read read;
-    struct fc_kv_cursor *cursor = NULL;
+    struct fc_kv_cursor *cursor = nullptr;
     enum fc_err err = fc_replica_read_begin(derived, &read);
     if (err != FC_OK)
         return err;

@@ -133,7 +133,7 @@ static enum fc_err scan_rows(struct fc_txn *txn, uint32_t generation,
         rows_read++;
         cursor->version = full_scan ? 0 : fc_get_be64(table.key.data + sizeof generation);
         memcpy(cursor->key_hash.b, table.key.data + table.key.len - HASH_BYTES, HASH_BYTES);
-        const struct fc_span entry_row = full_scan ? table.value : (struct fc_span){0};
+        const struct fc_span entry_row = full_scan ? table.value : (struct fc_span){};
         if (scan->wanted)
             table.err = check_wanted(txn, generation, scan, &cursor->key_hash, entry_row, &found);
         else

@@ -58,7 +58,7 @@ static void add_listed_scheme(struct fc_analyser *analyser, struct fc_buf *perio
 static void add_unlisted_scheme(struct fc_analyser *analyser, struct fc_buf *periods,
                                 const struct fc_desc_certificate *certificate, const char *language)
 {
-    const char *name = fc_desc_value_name(&certificate->name, NULL, language);
+    const char *name = fc_desc_value_name(&certificate->name, nullptr, language);
     const struct fc_span text = fc_facet_text(FC_FACET_CERTIFIED, fc_span_str(name));
     /* An IRI that merely ends in a listed scheme's name, such as
      * "https://example.org/plans/iso-27001", must not pass for that scheme. */
@@ -111,7 +111,7 @@ void fc_certificate_terms_add(struct fc_analyser *analyser, const struct fc_desc
     /* An entry of the kind "compliance" is a label. It names a scheme, but is not certified
      * itself. */
     const bool is_label = about->kind && strcmp(about->kind, "compliance") == 0;
-    struct fc_buf periods = {0};
+    struct fc_buf periods = {};
     for (uint32_t i = 0; i < about->certificates.count; i++) {
         const struct fc_desc_certificate *certificate = &about->certificates.items[i];
         const bool certifies =

@@ -37,7 +37,7 @@ void fc_terms_add_name(struct fc_analyser *analyser, enum fc_facet facet, const 
 {
     char shortened[FC_INDEX_VALUE_BYTES];
     struct fc_span full_text = fc_span_str(text), name = fc_facet_text(facet, full_text);
-    struct fc_buf decoded = {0};
+    struct fc_buf decoded = {};
     /* fc_facet_text cuts a URL down to the part that names the value, and leaves other texts alone,
      * so a shorter result means a URL. A URL with percent escapes is indexed in both its encoded
      * and its decoded form. */
@@ -66,7 +66,7 @@ void fc_terms_add_name(struct fc_analyser *analyser, enum fc_facet facet, const 
 void fc_terms_add_names(struct fc_analyser *analyser, enum fc_facet facet,
                         const struct fc_desc_value *value, const char *language, bool counted)
 {
-    const struct fc_desc_text *label = fc_desc_text_for(value->labels, NULL, language);
+    const struct fc_desc_text *label = fc_desc_text_for(value->labels, nullptr, language);
     if (label)
         fc_terms_add_name(analyser, facet, label->text, counted);
     for (uint32_t i = 0; i < value->labels.count; i++)

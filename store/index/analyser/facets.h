@@ -202,7 +202,7 @@ enum {
     FC_FACETS = FC_FACET_RESTRICTED + 1,
 };
 
-_Static_assert(FC_FACETS <= 30, "a mask of facets must fit an int: make an attribute instead");
+static_assert(FC_FACETS <= 30, "a mask of facets must fit an int: make an attribute instead");
 enum { FC_FACETS_ALL = (1 << FC_FACETS) - 1 };
 
 extern const struct fc_facet_definition fc_facets[FC_FACETS];
@@ -229,13 +229,13 @@ uint32_t fc_facets_from_numbers(uint32_t numbers);
 #define FC_FIELD_TABLE(X)                                                                          \
     X(NAME, "name", "title", "words of the entry's name",                                          \
       SYNTAX(.message = "field.name", .example = "storage"),                                       \
-      NULL)                                                                                        \
+      nullptr)                                                                                        \
     X(KEYWORD, "keyword", "", "words of its keywords and themes",                                  \
       SYNTAX(.message = "field.keywords", .example = "energy"),                                    \
-      NULL)                                                                                        \
+      nullptr)                                                                                        \
     X(DESCRIPTION, "description", "text", "words of its description and other text",               \
       SYNTAX(.message = "field.description", .example = "backup"),                                 \
-      NULL)                                                                                        \
+      nullptr)                                                                                        \
     X(VALID_FROM, "valid-from", "", "the first day on which it is valid",                          \
       SYNTAX(.message = "field.valid_from", .example = "<=2027-01-01"),                            \
       add_by_narrowing)                                                                            \
@@ -245,7 +245,7 @@ uint32_t fc_facets_from_numbers(uint32_t numbers);
     X(KEY, "key", "id", "the entry's exact key, or its hash in 64 digits",                         \
       SYNTAX(.message = "provenance.key", .example = "https://example.org/offer",                  \
              .is_single = true),                                                                   \
-      NULL)
+      nullptr)
 
 /* Dates. In the API, each also has the parameters NAME_from and NAME_to. */
 #define FC_FILTER_DATE_TABLE(X)                                                                    \

@@ -37,7 +37,7 @@ static void add_languages(struct fc_analyser *analyser, const struct fc_document
     for (uint32_t i = 0; i < about->languages.count; i++) {
         const struct fc_desc_value *value = &about->languages.items[i];
         add_folded(analyser, FC_FACET_LANGUAGE,
-                   value->code ? value->code->code : fc_desc_value_name(value, NULL, NULL));
+                   value->code ? value->code->code : fc_desc_value_name(value, nullptr, nullptr));
     }
     for (uint32_t i = 0; about->languages.count == 0 && i < about->titles.count; i++)
         add_folded(analyser, FC_FACET_LANGUAGE, about->titles.items[i].language);

@@ -24,7 +24,7 @@ struct fc_filter_item fc_filter_item(unsigned kind, struct fc_span value)
 const struct fc_code *fc_facet_code(enum fc_facet facet, struct fc_span text)
 {
     const struct fc_facet_definition *definition = &fc_facets[facet];
-    return definition->has_codes ? fc_code_find(definition->codes, text) : NULL;
+    return definition->has_codes ? fc_code_find(definition->codes, text) : nullptr;
 }
 
 uint64_t fc_lapse_scheme(struct fc_span value)
@@ -143,8 +143,8 @@ uint32_t fc_column_of_price_order(enum fc_price_unit unit, const char *currency,
 
 enum fc_column fc_column_of_unit(enum fc_price_unit unit)
 {
-    _Static_assert(FC_COLUMN_PER_MONTH + FC_PRICE_UNITS == FC_COLUMN_PRICE_ORDER,
-                   "a column for each unit");
+    static_assert(FC_COLUMN_PER_MONTH + FC_PRICE_UNITS == FC_COLUMN_PRICE_ORDER,
+                  "a column for each unit");
     return (unsigned)unit < FC_PRICE_UNITS ? (enum fc_column)(FC_COLUMN_PER_MONTH + (unsigned)unit)
                                            : FC_COLUMN_PRICE;
 }

@@ -28,7 +28,7 @@ static bool concerns_attestations(const struct fc_entry *entry, const struct fc_
     if (about->has_evidence || fc_is_register_media_type(entry->media_type))
         return true;
     /* Others may refer to an offer by its credential's id instead of its key. */
-    const char *credential_id = about->credential ? about->credential->id : NULL;
+    const char *credential_id = about->credential ? about->credential->id : nullptr;
     return credential_id && !fc_span_eq(entry->key, fc_span_str(credential_id)) &&
            fc_document_is_offer(fc_span_str(about->kind));
 }

@@ -26,7 +26,7 @@ struct fc_filter_item fc_flavour_item(const struct fc_attribute_values *values)
 
 void fc_flavour_read(struct fc_span value, struct fc_attribute_values *out)
 {
-    *out = (struct fc_attribute_values){0};
+    *out = (struct fc_attribute_values){};
     while (value.len > 1 && value.data[0] < FC_ATTRIBUTES) {
         struct fc_attribute_value *to = &out->of[value.data[0]];
         const bool is_quantity = fc_attributes[value.data[0]].type == FC_ATTRIBUTE_QUANTITY;

@@ -11,7 +11,7 @@
 static const char *country_code(const char *text)
 {
     const bool is_code = fc_ascii_upper(text[0]) && fc_ascii_upper(text[1]) && text[2] == '\0';
-    return is_code ? fc_country_find(fc_span_str(text)) : NULL;
+    return is_code ? fc_country_find(fc_span_str(text)) : nullptr;
 }
 
 /* -- covered places ---------------------------------------------------------------------------- */
@@ -59,9 +59,9 @@ static void add_covered_place(struct fc_analyser *analyser, const struct fc_desc
                               const struct fc_desc_value *place)
 {
     const char *country =
-        place->labels.count > 0 ? country_code(place->labels.items[0].text) : NULL;
+        place->labels.count > 0 ? country_code(place->labels.items[0].text) : nullptr;
     const struct fc_gazetteer_place known =
-        place->iri ? fc_gazetteer_find(place->iri) : (struct fc_gazetteer_place){0};
+        place->iri ? fc_gazetteer_find(place->iri) : (struct fc_gazetteer_place){};
     struct fc_desc_value without_code = *place;
     if (country) {
         fc_terms_add_value(analyser, FC_FACET_PLACE, fc_span_str(country));

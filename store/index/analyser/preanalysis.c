@@ -43,12 +43,12 @@ struct fc_preanalysis *fc_preanalysis_create(struct fc_analyser *analyser)
 {
     struct fc_preanalysis *preanalysis = calloc(1, sizeof *preanalysis);
     if (!preanalysis)
-        return NULL;
+        return nullptr;
     preanalysis->pool = fc_team_create(0, analyser);
     if (preanalysis->pool)
         return preanalysis;
     free(preanalysis);
-    return NULL;
+    return nullptr;
 }
 
 void fc_preanalysis_destroy(struct fc_preanalysis *preanalysis)
@@ -79,7 +79,7 @@ static void free_first_block(struct fc_preanalysis *preanalysis, struct queue *q
     struct block *block = queue->first;
     queue->first = block->next;
     if (!queue->first)
-        queue->last = NULL;
+        queue->last = nullptr;
     queue->read_offset = 0;
     preanalysis->kept_bytes -= block->cap;
     free(block);
@@ -109,7 +109,7 @@ static uint8_t *extend_queue(struct fc_preanalysis *preanalysis, struct queue *q
         size_t cap = len < BLOCK_BYTES ? BLOCK_BYTES : len;
         block = malloc(sizeof *block + cap);
         if (!block)
-            return NULL;
+            return nullptr;
         *block = (struct block){.cap = cap};
         if (queue->last)
             queue->last->next = block;

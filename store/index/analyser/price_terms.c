@@ -83,7 +83,7 @@ void fc_price_terms_add(struct fc_analyser *analyser, const struct fc_descriptio
 {
     const struct fc_price_period *periods = about->prices.items;
     uint32_t count = about->prices.count;
-    struct fc_price_values values = {0};
+    struct fc_price_values values = {};
     if (count == 0) {
         periods = fc_price_period_on(about->prices, 0);
         count = 1;

@@ -2,7 +2,7 @@
 
 #include "store/util/pack.h"
 
-const char *const fc_price_class_names[] = {"free", "paid", "on-request", "interruptible", NULL};
+const char *const fc_price_class_names[] = {"free", "paid", "on-request", "interruptible", nullptr};
 
 enum {
     /* The offsets in the value of an earlier price. It starts with its last day. */
@@ -41,7 +41,7 @@ bool fc_price_item_read(struct fc_span item, struct fc_days *days, struct fc_pri
     if (!is_ended && (item.len != 1 + EARLIER_BYTES || item.data[0] != FC_FILTER_EARLIER_PRICE))
         return false;
     const uint8_t *bytes = item.data + 1;
-    *values = (struct fc_price_values){0};
+    *values = (struct fc_price_values){};
     if (is_ended) {
         *days = (struct fc_days){fc_day_of_sortable(fc_get_be32(bytes)), INT32_MAX};
         return true;

@@ -19,13 +19,13 @@ struct fc_read_ahead *fc_read_ahead_create(struct fc_analyser *analyser,
 {
     struct fc_read_ahead *ahead = calloc(1, sizeof *ahead);
     if (!ahead)
-        return NULL;
+        return nullptr;
     ahead->is_wanted = is_wanted;
     ahead->pool = fc_team_create_deep(analyser);
     if (ahead->pool)
         return ahead;
     free(ahead);
-    return NULL;
+    return nullptr;
 }
 
 void fc_read_ahead_destroy(struct fc_read_ahead *ahead)
@@ -83,7 +83,7 @@ enum fc_err fc_read_ahead_read(struct fc_read_ahead *ahead, struct fc_txn *txn, 
     /* `through` means that the scan has reached the end of the generation. */
     if (scan.through) {
         ahead->generation++;
-        ahead->last = (struct fc_hash){0};
+        ahead->last = (struct fc_hash){};
     }
     return fc_kv_scan_end(&scan);
 }

@@ -78,7 +78,7 @@ enum {
     FC_TERMS_HEAD = 21,         /* the size of the header */
 };
 
-_Static_assert(FC_TAG_FACET + FC_FACETS_INDEXED <= FC_TAG_FILTER, "every facet has a tag");
+static_assert(FC_TAG_FACET + FC_FACETS_INDEXED <= FC_TAG_FILTER, "every facet has a tag");
 
 /* The decoded header, and the items that follow it. */
 struct fc_terms {

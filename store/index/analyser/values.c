@@ -44,7 +44,7 @@ size_t fc_index_facet_value(enum fc_facet facet, struct fc_span text,
 {
     char shortened[FC_INDEX_VALUE_BYTES];
     const struct fc_code *listed = fc_facet_code(facet, text);
-    const char *code = NULL;
+    const char *code = nullptr;
     if (listed) {
         size_t len = strnlen(listed->code, FC_INDEX_VALUE_BYTES);
         memcpy(out, listed->code, len);

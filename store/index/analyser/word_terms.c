@@ -110,7 +110,7 @@ static bool fill_slot(struct fc_word_known *slot, struct fc_span word,
 struct fc_word_known *fc_word_know(struct fc_words_known *cache, struct fc_stemmer *stemmer,
                                    int language, struct fc_span word)
 {
-    struct fc_word_terms terms = {0};
+    struct fc_word_terms terms = {};
     uint32_t hash = (uint32_t)fc_quick_hash((uint8_t)language, word);
     struct fc_word_known *slot = &cache->words[hash % FC_WORDS_KNOWN];
     if (slot->hash == hash && slot->language == language && slot->len[0] == word.len &&
@@ -121,6 +121,6 @@ struct fc_word_known *fc_word_know(struct fc_words_known *cache, struct fc_stemm
     slot->count = (uint8_t)fc_word_terms(stemmer, language, word, &terms);
     if (fill_slot(slot, word, &terms))
         return slot;
-    *slot = (struct fc_word_known){0};
-    return NULL;
+    *slot = (struct fc_word_known){};
+    return nullptr;
 }

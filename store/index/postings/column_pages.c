@@ -18,11 +18,11 @@ static size_t item_slot(const uint8_t *item)
 const uint8_t *fc_column_page_values(struct fc_span row, uint8_t scratch[FC_COLUMN_PAGE_BYTES])
 {
     if (!is_sparse(row))
-        return row.len == FC_COLUMN_PAGE_BYTES ? row.data : NULL;
+        return row.len == FC_COLUMN_PAGE_BYTES ? row.data : nullptr;
     memset(scratch, 0, FC_COLUMN_PAGE_BYTES);
     for (const uint8_t *item = row.data; item < row.data + row.len; item += ITEM_BYTES) {
         if (item_slot(item) >= FC_COLUMN_PAGE)
-            return NULL;
+            return nullptr;
         memcpy(scratch + (4 * item_slot(item)), item + 2, 4);
     }
     return scratch;

@@ -58,7 +58,7 @@ enum fc_err fc_doc_pages_add(struct fc_doc_pages *pages, struct fc_index *index,
     struct fc_index_key entry_key = fc_index_key_entry(generation, key_hash);
     struct fc_index_key name_key = fc_index_key_doc(FC_INDEX_WRITTEN_NAME, doc);
     struct fc_index_doc row = {.generation = generation, .key_hash = *key_hash};
-    struct fc_span bytes, written = {0};
+    struct fc_span bytes, written = {};
     uint8_t tag, doc_number[4];
     fc_put_be32(doc_number, doc);
 
@@ -89,6 +89,6 @@ enum fc_err fc_doc_pages_remove(struct fc_doc_pages *pages, struct fc_index *ind
     if (err == FC_OK)
         err = open_page_of(pages, index, doc);
     if (err == FC_OK)
-        fc_index_doc_write(pages->page, doc, NULL);
+        fc_index_doc_write(pages->page, doc, nullptr);
     return err;
 }

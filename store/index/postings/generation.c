@@ -90,7 +90,7 @@ static enum fc_err replace_set_members(struct fc_index *index, enum fc_docs_set 
             break;
 
         uint32_t *list = malloc(FC_DOCS_CHUNK * sizeof *list);
-        struct fc_docs *set_docs = list ? fc_docs_create() : NULL;
+        struct fc_docs *set_docs = list ? fc_docs_create() : nullptr;
         struct fc_index_key key = fc_index_key_set(set, chunk);
         err = set_docs ? fc_index_docs_get(index->txn, &key, chunk, set_docs) : FC_E_NOMEM;
         if (err == FC_OK) {
@@ -114,7 +114,7 @@ static enum fc_err update_visibility(struct fc_index *index, uint32_t generation
 {
     /* The generation's MERGED rows list its documents. */
     struct fc_index_key prefix = fc_index_key_doc(FC_INDEX_MERGED, generation);
-    struct fc_docs *all = fc_docs_create(), *visible = NULL;
+    struct fc_docs *all = fc_docs_create(), *visible = nullptr;
     bool is_current = row->state == FC_GENERATION_HELD;
     enum fc_err err = all ? fc_index_docs_all(index->txn, fc_index_span(&prefix), all) : FC_E_NOMEM;
     if (err == FC_OK) {
@@ -127,7 +127,7 @@ static enum fc_err update_visibility(struct fc_index *index, uint32_t generation
         err = replace_set_members(index, FC_SET_SEEN, all, visible);
     if (err == FC_OK)
         err = replace_set_members(index, FC_SET_CONTESTED, all,
-                                  is_current && row->contested ? all : NULL);
+                                  is_current && row->contested ? all : nullptr);
     fc_docs_destroy(all);
     fc_docs_destroy(visible);
     return err;
@@ -168,7 +168,7 @@ void fc_index_forget_ahead(struct fc_index *index, uint32_t generation)
     if (!fc_preanalysis_is_idle(index->early))
         return;
     fc_preanalysis_destroy(index->early);
-    index->early = NULL;
+    index->early = nullptr;
 }
 
 /* Buffers all of a generation's entries that are not indexed yet, and writes whenever the buffer is
@@ -188,7 +188,7 @@ static enum fc_err buffer_unindexed(struct fc_bulk *bulk, uint32_t generation)
 
 static enum fc_err index_rest_in_bulk(struct fc_index *index, uint32_t generation)
 {
-    struct fc_bulk *bulk = NULL;
+    struct fc_bulk *bulk = nullptr;
     enum fc_err err = fc_bulk_create(index, &bulk);
     if (err == FC_OK)
         err = buffer_unindexed(bulk, generation);
@@ -208,7 +208,7 @@ static enum fc_err index_rest_one_by_one(struct fc_index *index, uint32_t genera
                                          const struct fc_hash *upto)
 {
     struct fc_entry_key from = fc_entry_key(generation, upto);
-    struct fc_buf entry_buf = {0};
+    struct fc_buf entry_buf = {};
     struct fc_kv_scan scan = fc_kv_scan_from(index->txn, FC_TABLE_ENTRY,
                                              fc_span(from.b, sizeof from.b), GENERATION_BYTES);
     while (fc_kv_scan_next(&scan)) {
@@ -224,7 +224,7 @@ static enum fc_err index_rest_one_by_one(struct fc_index *index, uint32_t genera
         if (scan.err == FC_OK)
             scan.err = fc_entry_frame(index->txn, generation, &entry, &frame);
         if (scan.err == FC_OK)
-            scan.err = fc_index_put(index, generation, NULL, &entry,
+            scan.err = fc_index_put(index, generation, nullptr, &entry,
                                     (struct fc_observed_content){.frame = frame});
     }
     fc_buf_finish(&entry_buf);
@@ -237,7 +237,7 @@ static enum fc_err index_rest_one_by_one(struct fc_index *index, uint32_t genera
 enum fc_err fc_index_generation_through(struct fc_index *index, uint32_t (*next)(void *ctx),
                                         void *ctx)
 {
-    struct fc_bulk *bulk = NULL;
+    struct fc_bulk *bulk = nullptr;
     if (fc_index_idle(index) || index->staged <= SMALL_SYNC_ENTRIES)
         return FC_OK;
 
@@ -262,7 +262,7 @@ enum fc_err fc_index_generation_through(struct fc_index *index, uint32_t (*next)
  * indexes just that many. */
 enum fc_err fc_index_follow(struct fc_index *index, uint32_t (*next)(void *ctx), void *ctx)
 {
-    struct fc_bulk *bulk = NULL;
+    struct fc_bulk *bulk = nullptr;
     uint32_t added;
     bool done;
     if (fc_index_idle(index))
@@ -389,7 +389,7 @@ static enum fc_err delete_generation(struct fc_index *index, uint32_t generation
 /* Purges a dropped generation. `*left` is a budget of rows, and is counted down. */
 enum fc_err fc_index_generation_tidy(struct fc_index *index, uint32_t generation, uint32_t *left)
 {
-    struct fc_buf entry_buf = {0};
+    struct fc_buf entry_buf = {};
     enum fc_err err = FC_OK;
     if (fc_index_idle(index))
         return FC_OK;
@@ -414,7 +414,7 @@ enum fc_err fc_index_generation_tidy(struct fc_index *index, uint32_t generation
 
     /* No indexed entry is left, so delete the generation's other rows: the rule violations of its
      * entries, and the list of its datasets' parts. */
-    struct fc_index_key violations = fc_verdict_key_violation(generation, NULL);
+    struct fc_index_key violations = fc_verdict_key_violation(generation, nullptr);
     err = fc_verdict_rows_delete(index, fc_index_span(&violations), left);
     if (err == FC_OK)
         err = fc_part_rows_purge(index, generation, left);

@@ -9,7 +9,7 @@
 void fc_indexes_drop_second(struct fc_replica *replica)
 {
     fc_index_destroy(replica->second);
-    replica->second = NULL;
+    replica->second = nullptr;
 }
 
 enum fc_err fc_indexes_begin_next(struct fc_replica *replica)

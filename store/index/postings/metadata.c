@@ -138,7 +138,7 @@ enum fc_err fc_index_open(struct fc_index *index, struct fc_txn *txn, uint64_t a
     if (!other_side && (err == FC_OK || err == FC_E_MISSING))
         err = get_info_row(index, txn, false, &row);
     bool is_active = err == FC_OK && role_of(row) == FC_INDEX_ACTIVE;
-    load_info_row(index, other_side, is_active ? row : (struct fc_span){0});
+    load_info_row(index, other_side, is_active ? row : (struct fc_span){});
     return err == FC_E_MISSING ? FC_OK : err;
 }
 

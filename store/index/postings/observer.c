@@ -38,7 +38,7 @@ static enum fc_err load_indexes(struct fc_replica *replica, struct fc_txn *txn)
 
     /* Passing NULL only checks whether a second index exists. */
     if (err == FC_OK)
-        err = fc_index_open_second(NULL, replica->index, txn);
+        err = fc_index_open_second(nullptr, replica->index, txn);
     if (err == FC_E_MISSING) {
         fc_indexes_drop_second(replica);
         return FC_OK;

@@ -53,7 +53,7 @@ enum fc_err fc_part_rows_purge(struct fc_index *index, uint32_t generation, uint
 enum fc_err fc_part_rows_read(struct fc_txn *txn, uint32_t generation,
                               const struct fc_part_row *after, size_t max, struct fc_buf *rows)
 {
-    const struct fc_index_key from = key_of(generation, after ? *after : (struct fc_part_row){0});
+    const struct fc_index_key from = key_of(generation, after ? *after : (struct fc_part_row){});
     struct fc_kv_scan scan =
         fc_kv_scan_from(txn, FC_TABLE_INDEX, fc_index_span(&from), PREFIX_BYTES);
     while (max > 0 && fc_kv_scan_next(&scan)) {

@@ -22,7 +22,7 @@ enum fc_err fc_purge_row_put(struct fc_index *index, uint32_t generation, uint32
                              const struct fc_entry *old, struct fc_span frame,
                              struct fc_buf *scratch)
 {
-    uint8_t head[HEAD_BYTES] = {0};
+    uint8_t head[HEAD_BYTES] = {};
     fc_put_be32(head + GENERATION_AT, generation);
     memcpy(head + KEY_HASH_AT, old->key_hash.b, sizeof old->key_hash.b);
     fc_put_be32(head + FRAME_LEN_AT, (uint32_t)frame.len);
@@ -56,7 +56,7 @@ enum fc_err fc_purge_row_terms(struct fc_index *index, struct fc_span *row)
         return FC_E_CORRUPT;
 
     enum fc_err err = fc_analyse_frame(index->analyser, fc_get_be32(row->data + GENERATION_AT),
-                                       &old, frame, (struct fc_span){0});
+                                       &old, frame, (struct fc_span){});
     *row = fc_buf_span(&index->analyser->terms);
     return err;
 }

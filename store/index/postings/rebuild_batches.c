@@ -60,7 +60,7 @@ enum { LONG_STEP_ROWS = 1024 * 1024 };
 /* Deletes up to `rows_max` of the index's rows, but not the INFO row with its metadata. */
 static enum fc_err clear_rows(struct fc_index *index, uint32_t rows_max, bool *more)
 {
-    struct fc_kv_scan scan = fc_kv_scan(index->txn, FC_TABLE_INDEX, (struct fc_span){0});
+    struct fc_kv_scan scan = fc_kv_scan(index->txn, FC_TABLE_INDEX, (struct fc_span){});
     uint32_t left = rows_max;
     for (; left > 0 && fc_kv_scan_next(&scan) && !belongs_to_other_index(index, scan.key); left--)
         if (!(scan.key.len == 1 && scan.key.data[0] == FC_INDEX_INFO))
@@ -163,7 +163,7 @@ static void join_sorter(struct filler *filler)
     if (filler->sorter)
         fc_thread_pool_take(filler->sorter);
     fc_thread_pool_destroy(filler->sorter);
-    filler->sorter = NULL;
+    filler->sorter = nullptr;
 }
 
 static void filler_destroy(void *data)
@@ -207,7 +207,7 @@ static size_t sort_buffers(void *ctx, void *tools, void *data)
     (void)ctx;
     (void)tools;
     struct filler *filler = data;
-    struct fc_stemmer *stemmer = NULL;
+    struct fc_stemmer *stemmer = nullptr;
     fc_held_names_sort(&filler->names);
     filler->sort_err = fc_stemmer_create(&stemmer);
     if (filler->sort_err == FC_OK)
@@ -221,7 +221,7 @@ static void begin_sorting(struct filler *filler)
 {
     filler->phase = SORTING;
     atomic_store(&filler->sorted, false);
-    filler->sorter = filler->is_timed ? fc_thread_pool_run_one(sort_buffers, filler) : NULL;
+    filler->sorter = filler->is_timed ? fc_thread_pool_run_one(sort_buffers, filler) : nullptr;
 }
 
 /* Waits for the sorting thread or, if none was started, sorts on this one. */
@@ -230,7 +230,7 @@ static enum fc_err end_sorting(struct filler *filler)
     if (filler->sorter)
         join_sorter(filler);
     else
-        sort_buffers(NULL, NULL, filler);
+        sort_buffers(nullptr, nullptr, filler);
     filler->phase = WRITING_WORDS;
     return filler->sort_err;
 }

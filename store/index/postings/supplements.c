@@ -15,7 +15,7 @@ enum fc_err fc_supplement_get(struct fc_txn *txn, uint32_t generation,
     const struct fc_index_key key = key_of(generation, key_hash);
     const enum fc_err err = fc_index_row_get(txn, &key, out);
     if (err != FC_OK)
-        *out = (struct fc_span){0};
+        *out = (struct fc_span){};
     return err == FC_E_MISSING ? FC_OK : err;
 }
 

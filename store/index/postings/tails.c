@@ -26,7 +26,7 @@ struct fc_index_key fc_tail_postings_key(struct fc_span tail_key)
 enum fc_err fc_tail_get(struct fc_txn *txn, struct fc_span key, struct fc_span row,
                         struct fc_span *tail)
 {
-    *tail = (struct fc_span){0};
+    *tail = (struct fc_span){};
     if (!fc_tail_is_possible(key, row))
         return FC_OK;
     struct fc_index_key tail_key = fc_tail_key(key);

@@ -59,9 +59,9 @@ enum fc_err fc_verdict_rows_forget(struct fc_index *index, uint32_t generation,
 static enum fc_err purge_violations(struct fc_index *index, uint32_t generation,
                                     const uint32_t *docs, size_t count)
 {
-    const struct fc_index_key prefix = fc_verdict_key_violation(generation, NULL);
+    const struct fc_index_key prefix = fc_verdict_key_violation(generation, nullptr);
     struct fc_kv_scan scan = fc_kv_scan(index->txn, FC_TABLE_INDEX, fc_index_span(&prefix));
-    struct fc_buf ids = {0};
+    struct fc_buf ids = {};
     while (fc_kv_scan_next(&scan) && scan.key.len == VIOLATION_BYTES + CHUNK_BYTES) {
         const uint8_t *chunk = scan.key.data + VIOLATION_BYTES;
         if (((uint32_t)chunk[0] << 8 | chunk[1]) == docs[0] >> FC_DOCS_CHUNK_BITS)

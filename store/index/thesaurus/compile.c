@@ -98,7 +98,7 @@ static void report_error(struct table *table, uint32_t file, uint32_t line, cons
         fprintf(stderr, "%s:%u: %s%s\n", table->files[file], line, what, detail);
 }
 
-static _Noreturn void exit_out_of_memory(void)
+[[noreturn]] static void exit_out_of_memory(void)
 {
     fputs("fc-concepts: out of memory\n", stderr);
     exit(1);
@@ -310,7 +310,7 @@ static struct concept *begin_concept(struct table *table, const char *name)
                                 .first = table->word_count,
                                 .file = table->file,
                                 .line = table->line};
-    concept->specific = strstr(table->files[table->file], "words/specific/") != NULL;
+    concept->specific = strstr(table->files[table->file], "words/specific/") != nullptr;
     return concept;
 }
 
@@ -334,7 +334,7 @@ static void read_line(struct table *table, struct concept **concept, char *line)
 static void read_file(struct table *table, uint32_t file)
 {
     char line[LINE_MAX];
-    struct concept *concept = NULL;
+    struct concept *concept = nullptr;
     FILE *in = fopen(table->files[file], "r");
     if (!in) {
         perror(table->files[file]);
@@ -564,7 +564,7 @@ static void add_all_names(struct name_set *names)
  * number of slots. The first pass only counts them. */
 static uint32_t write_names(struct fc_buf *out)
 {
-    struct name_set names = {0};
+    struct name_set names = {};
     add_all_names(&names);
     names.slots = slots_for(names.count);
     names.fingerprints = require_memory(calloc(names.slots, sizeof *names.fingerprints));
@@ -583,7 +583,7 @@ static uint32_t write_names(struct fc_buf *out)
 static void put_texts(struct table *table, struct fc_buf *out)
 {
     struct fc_buf texts = table->texts;
-    table->texts = (struct fc_buf){0};
+    table->texts = (struct fc_buf){};
     memset(table->interned, 0, TEXTS_MAX * sizeof *table->interned);
     for (uint32_t i = 0; i < table->concept_count + table->word_count; i++) {
         uint32_t *offset = i < table->concept_count ? &table->concepts[i].name
@@ -598,7 +598,7 @@ static void put_texts(struct table *table, struct fc_buf *out)
  * the last, FC_CONCEPTS_TEXTS. */
 static void put_table(struct table *table, struct fc_buf *out, uint32_t counts[FC_CONCEPTS_TEXTS])
 {
-    struct fc_buf texts = {0}, forms = {0}, stop_words = {0};
+    struct fc_buf texts = {}, forms = {}, stop_words = {};
     counts[FC_CONCEPTS_ROWS] = table->concept_count;
     counts[FC_CONCEPTS_WORDS] = table->word_count;
     counts[FC_CONCEPTS_STEMS] = table->stem_slots;
@@ -658,7 +658,7 @@ static bool write_header(const char *table, struct fc_span bytes, uint32_t stemm
                          const uint32_t counts[FC_CONCEPTS_TEXTS])
 {
     static const uint32_t sizes[] = FC_CONCEPTS_ROW_BYTES;
-    uint32_t starts[FC_CONCEPTS_TEXTS + 1] = {0};
+    uint32_t starts[FC_CONCEPTS_TEXTS + 1] = {};
     char path[4096], text[1024];
     uint64_t sum = fc_fnv(FC_FNV_BASIS, bytes);
     for (size_t i = 0; i < FC_CONCEPTS_TEXTS; i++)
@@ -696,7 +696,7 @@ static void free_table(struct table *table)
 int main(int argc, char **argv)
 {
     struct table table = {.files = argv + 2, .slots = 256 * 1024};
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     uint32_t counts[FC_CONCEPTS_TEXTS];
     if (argc < 3) {
         fputs("usage: fc-concepts TABLE small.yaml WORDS.yaml...\n", stderr);
@@ -710,7 +710,7 @@ int main(int argc, char **argv)
     table.forms = require_memory(calloc(table.slots, sizeof *table.forms));
     if (fc_stemmer_create(&table.stemmer) != FC_OK)
         exit_out_of_memory();
-    (void)intern_text(&table, (struct fc_span){0}); /* offset 0 is the empty string */
+    (void)intern_text(&table, (struct fc_span){}); /* offset 0 is the empty string */
 
     for (uint32_t file = 0; (int)file < argc - 2; file++)
         read_file(&table, file);

@@ -24,7 +24,7 @@ static const struct {
     {"no", {"s", "e"}},
     {"fi", {"n"}},
     {"hu", {"i"}},
-    {"et", {NULL}},
+    {"et", {nullptr}},
 };
 
 enum { COMPOUNDING = sizeof compounding / sizeof compounding[0] };

@@ -121,13 +121,13 @@ static bool is_stop_word(void *ctx, struct fc_span word, int language)
 void fc_concept_stems(struct fc_stemmer *stemmer, int language, struct fc_span text,
                       struct fc_phrase_stems *out)
 {
-    fc_phrase_stems(stemmer, language, text, FC_PHRASE_STEMS, is_stop_word, NULL, out);
+    fc_phrase_stems(stemmer, language, text, FC_PHRASE_STEMS, is_stop_word, nullptr, out);
 }
 
 void fc_concept_terms(struct fc_stemmer *stemmer, int language, struct fc_span text,
                       struct fc_phrase_stems *out)
 {
-    fc_phrase_stems(stemmer, language, text, FC_PHRASE_TERMS, is_stop_word, NULL, out);
+    fc_phrase_stems(stemmer, language, text, FC_PHRASE_TERMS, is_stop_word, nullptr, out);
 }
 
 bool fc_concept_find(struct fc_stemmer *stemmer, int language, struct fc_span stems, uint32_t *at,
@@ -340,7 +340,7 @@ void fc_language_guess_add(struct fc_language_guess *guess, struct fc_span text)
 
 int fc_language_guess_end(const struct fc_language_guess *guess)
 {
-    int best = fc_stem_language(NULL);
+    int best = fc_stem_language(nullptr);
     for (int i = 0; i < FC_STEM_LANGUAGES; i++)
         if (guess->scores[i] > guess->scores[best])
             best = i;

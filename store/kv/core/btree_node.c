@@ -12,7 +12,7 @@ struct fc_row *fc_row_own(enum fc_row_kind kind, struct fc_span key, struct fc_s
 {
     struct fc_row *row = malloc(sizeof *row + key.len + held.len);
     if (!row)
-        return NULL;
+        return nullptr;
     *row = (struct fc_row){.refs = 1,
                            .kind = (uint8_t)kind,
                            .key_len = (uint8_t)key.len,
@@ -31,9 +31,9 @@ struct fc_row *fc_row_create(struct fc_pool *pool, bool alone, struct fc_span ke
     if (value.len <= FC_BTREE_INLINE_BYTES_MAX)
         return fc_row_own(FC_ROW_OWN, key, value);
 
-    struct fc_row *pooled_value = fc_pool_take(pool, fc_span(NULL, 0), value);
+    struct fc_row *pooled_value = fc_pool_take(pool, fc_span(nullptr, 0), value);
     if (!pooled_value)
-        return NULL;
+        return nullptr;
     struct fc_row *row =
         fc_row_own(FC_ROW_APART, key, fc_span(&pooled_value, sizeof(struct fc_row *)));
     if (!row)
@@ -62,7 +62,7 @@ struct fc_btree_node *fc_btree_node_alloc(unsigned height, unsigned cap)
     size_t slot_bytes = height ? sizeof(struct fc_branch) : sizeof(struct fc_leaf);
     struct fc_btree_node *node = malloc(sizeof *node + cap * slot_bytes);
     if (!node)
-        return NULL;
+        return nullptr;
     node->stamp = 0;
     node->refs = 1;
     node->count = 0;

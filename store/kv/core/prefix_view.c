@@ -72,7 +72,7 @@ static struct fc_span prefixed_key_at(const void *ctx, size_t index,
     const struct prefetch_keys *keys = ctx;
     struct fc_span key = keys->plain->key(keys->plain->ctx, index, buf);
     if (key.len == 0 || key.len >= FC_KV_KEY_BYTES_MAX)
-        return (struct fc_span){0};
+        return (struct fc_span){};
     memmove(buf + 1, key.data, key.len);
     buf[0] = keys->prefix;
     return fc_span(buf, key.len + 1);
@@ -145,7 +145,7 @@ static enum fc_err view_next(struct fc_kv_cursor *base, struct fc_span *found,
 {
     const struct cursor *cursor = (const struct cursor *)base;
     if (!cursor->is_positioned)
-        return view_seek(base, (struct fc_span){0}, found, value);
+        return view_seek(base, (struct fc_span){}, found, value);
     return strip_prefix(cursor, fc_kv_next(cursor->inner, found, value), found);
 }
 

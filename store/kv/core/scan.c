@@ -55,7 +55,7 @@ enum fc_err fc_kv_scan_end(struct fc_kv_scan *scan)
 {
     if (scan->txn)
         fc_kv_cursor_close(scan->cursor);
-    scan->cursor = NULL;
+    scan->cursor = nullptr;
     return scan->err;
 }
 
@@ -63,7 +63,7 @@ enum fc_err fc_kv_clear(struct fc_txn *txn, enum fc_table table)
 {
     if (txn->ops->clear)
         return txn->ops->clear(txn, table);
-    struct fc_kv_scan scan = fc_kv_scan(txn, table, (struct fc_span){0});
+    struct fc_kv_scan scan = fc_kv_scan(txn, table, (struct fc_span){});
     while (fc_kv_scan_next(&scan))
         fc_kv_scan_del(&scan);
     return fc_kv_scan_end(&scan);

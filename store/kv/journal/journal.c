@@ -9,7 +9,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -180,9 +179,9 @@ static int read_file(int fd, struct fc_buf *file)
 
 int fc_journal_read(const char *dir, struct fc_journal_left *contents)
 {
-    struct fc_buf file = {0};
+    struct fc_buf file = {};
     int fd;
-    *contents = (struct fc_journal_left){0};
+    *contents = (struct fc_journal_left){};
     int rc = open_journal_file(dir, O_RDONLY, &fd);
     if (rc != 0)
         return rc == ENOENT ? 0 : rc;
@@ -205,7 +204,7 @@ int fc_journal_remove(const char *dir)
     if (ftruncate(fd, 0) != 0 || fsync(fd) != 0)
         rc = errno;
     close(fd);
-    char *path = rc == 0 ? fc_path_join(dir, "journal") : NULL;
+    char *path = rc == 0 ? fc_path_join(dir, "journal") : nullptr;
     if (path)
         unlink(path);
     free(path);
@@ -216,7 +215,7 @@ struct fc_journal *fc_journal_create(const struct fc_journal_store *store)
 {
     struct fc_journal *journal = calloc(1, sizeof *journal);
     if (!journal)
-        return NULL;
+        return nullptr;
     journal->store = *store;
     journal->fd = -1;
     fc_syncer_init(&journal->syncer, store->fd);
@@ -249,7 +248,7 @@ static int pin_last_commit(const struct fc_journal *journal, struct commit *comm
 {
     int rc = journal->store.pin(journal->store.ctx, &commit->state, &commit->pin);
     if (rc != 0)
-        commit->pin = NULL;
+        commit->pin = nullptr;
     return rc;
 }
 
@@ -451,7 +450,7 @@ static int close_batch(struct fc_journal *journal)
     if (batch->closed)
         return 0;
     batch->full = true;
-    if (!encode_record(journal, &(struct fc_buf){0},
+    if (!encode_record(journal, &(struct fc_buf){},
                        (uint16_t)(FC_JOURNAL_PART_CLOSES + batch->parts + 1)))
         return ENOMEM;
 
@@ -479,7 +478,7 @@ int fc_journal_begin(struct fc_journal *journal, const struct fc_buf *changes, b
         return rc;
     }
 
-    journal->next = (struct commit){0};
+    journal->next = (struct commit){};
     if (!prepare_record(journal, changes))
         return prepare_bypass(journal);
     rc = write_next_record(journal);
@@ -496,7 +495,7 @@ void fc_journal_end(struct fc_journal *journal, bool committed)
     if (!committed && journal->batch.parts > 0)
         return;
 
-    journal->batch = (struct batch){0};
+    journal->batch = (struct batch){};
     journal->bypass_next = !committed;
     if (!committed) {
         /* Give up the journal: on a full disk, its pinned pages may be the only free space. If this

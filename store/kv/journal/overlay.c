@@ -41,11 +41,11 @@ static struct fc_overlay_node *create_node(struct fc_overlay *overlay, struct fc
     size_t bytes = sizeof *node + levels * sizeof node->next[0];
     node = fc_arena_alloc(&overlay->arena, bytes + key.len);
     if (!node)
-        return NULL;
+        return nullptr;
     node->key = fc_span(memcpy((uint8_t *)node + bytes, key.data, key.len), key.len);
-    atomic_init(&node->newest, NULL);
+    atomic_init(&node->newest, nullptr);
     for (unsigned level = 0; level < levels; level++)
-        atomic_init(&node->next[level], NULL);
+        atomic_init(&node->next[level], nullptr);
     return node;
 }
 
@@ -53,13 +53,13 @@ struct fc_overlay *fc_overlay_create(void)
 {
     struct fc_overlay *overlay = calloc(1, sizeof *overlay);
     if (!overlay)
-        return NULL;
+        return nullptr;
     atomic_init(&overlay->refs, 1);
     for (unsigned table = 0; table < FC_TABLE_COUNT; table++) {
         overlay->heads[table] = create_node(overlay, fc_span("", 0), LEVELS);
         if (!overlay->heads[table]) {
             fc_overlay_release(overlay);
-            return NULL;
+            return nullptr;
         }
     }
     return overlay;
@@ -86,7 +86,7 @@ static struct fc_overlay_node *find_node(const struct fc_overlay *overlay, enum 
                                          const struct fc_span *key,
                                          struct fc_overlay_node *before[LEVELS])
 {
-    struct fc_overlay_node *node = overlay->heads[table], *next = NULL;
+    struct fc_overlay_node *node = overlay->heads[table], *next = nullptr;
     for (unsigned level = LEVELS; level-- > 0;) {
         next = node->next[level];
         while (next && (!key || fc_span_cmp(next->key, *key) < 0)) {
@@ -150,7 +150,7 @@ enum fc_err fc_overlay_write(struct fc_overlay *overlay, enum fc_table table,
 
 void fc_overlay_commit(struct fc_overlay *overlay)
 {
-    overlay->uncommitted = NULL;
+    overlay->uncommitted = nullptr;
     overlay->commits++;
 }
 
@@ -159,7 +159,7 @@ void fc_overlay_abort(struct fc_overlay *overlay)
     for (const struct version *version = overlay->uncommitted; version;
          version = version->written_before)
         version->node->newest = version->older;
-    overlay->uncommitted = NULL;
+    overlay->uncommitted = nullptr;
 }
 
 size_t fc_overlay_bytes(const struct fc_overlay *overlay)
@@ -174,7 +174,7 @@ static struct fc_overlay_row row_at(const struct fc_overlay_node *node, uint32_t
     while (version && version->commit > commit)
         version = version->older;
     if (!version)
-        return (struct fc_overlay_row){.node = NULL};
+        return (struct fc_overlay_row){.node = nullptr};
     return (struct fc_overlay_row){.key = node->key,
                                    .value = fc_span(version->value, version->len),
                                    .deleted = version->deleted,
@@ -184,7 +184,7 @@ static struct fc_overlay_row row_at(const struct fc_overlay_node *node, uint32_t
 
 static struct fc_overlay_row first_row_from(const struct fc_overlay_node *node, uint32_t commit)
 {
-    struct fc_overlay_row row = {.node = NULL};
+    struct fc_overlay_row row = {.node = nullptr};
     for (; node && !row.node; node = node->next[0])
         row = row_at(node, commit);
     return row;
@@ -195,7 +195,7 @@ struct fc_overlay_row fc_overlay_get(struct fc_overlay_view view, enum fc_table 
 {
     struct fc_overlay_node *before[LEVELS], *node = find_node(view.overlay, table, &key, before);
     return node && fc_span_eq(node->key, key) ? row_at(node, view.commit)
-                                              : (struct fc_overlay_row){.node = NULL};
+                                              : (struct fc_overlay_row){.node = nullptr};
 }
 
 struct fc_overlay_row fc_overlay_seek(struct fc_overlay_view view, enum fc_table table,
@@ -217,7 +217,7 @@ struct fc_overlay_row fc_overlay_before(struct fc_overlay_view view, enum fc_tab
     struct fc_overlay_row row;
     /* Step back past nodes that are not visible in the view, until the head with its empty key. */
     do {
-        (void)find_node(view.overlay, table, key.len > 0 ? &key : NULL, before);
+        (void)find_node(view.overlay, table, key.len > 0 ? &key : nullptr, before);
         row = row_at(before[0], view.commit);
         key = before[0]->key;
     } while (!row.node && key.len > 0);

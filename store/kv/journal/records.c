@@ -15,7 +15,7 @@ enum {
     PART_FACTOR = 256,
 };
 
-_Static_assert((int)FC_JOURNAL_COMMITS_MAX < (int)PART_FACTOR, "the distance to the base fits");
+static_assert((int)FC_JOURNAL_COMMITS_MAX < (int)PART_FACTOR, "the distance to the base fits");
 
 static struct fc_hash checksum(const uint8_t *header, struct fc_span changes)
 {
@@ -192,8 +192,8 @@ static enum fc_err collect_changes(struct fc_span file, struct fc_buf *record,
 
 enum fc_err fc_journal_records_read(struct fc_span file, struct fc_journal_left *contents)
 {
-    struct fc_buf record = {0};
-    *contents = (struct fc_journal_left){0};
+    struct fc_buf record = {};
+    *contents = (struct fc_journal_left){};
     enum fc_err err = find_latest(file, &record, contents);
     if (err == FC_OK && contents->last > contents->base.number &&
         contents->last - contents->base.number <= FC_JOURNAL_COMMITS_MAX)

@@ -2,7 +2,6 @@
 
 #include <errno.h>
 #include <pthread.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <time.h>
 #include <unistd.h>
@@ -74,11 +73,11 @@ static void *run_syncer(void *arg)
         uint64_t written_before = syncer->written;
         bool is_backlogged = written_before >= syncer->synced + BACKLOG_COMMITS;
         if (!is_backlogged)
-            nanosleep(&pause, NULL);
+            nanosleep(&pause, nullptr);
         if (!syncer->stopping && (is_backlogged || syncer->written == written_before))
             (void)fc_syncer_catch_up(syncer);
     }
-    return NULL;
+    return nullptr;
 }
 
 void fc_syncer_schedule(struct fc_syncer *syncer, uint64_t number)

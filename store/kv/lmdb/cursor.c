@@ -126,7 +126,7 @@ static enum fc_err merge_forward(struct lmdb_cursor *cursor, int rc, MDB_val key
 static void seek_in_overlay(struct lmdb_cursor *cursor, struct fc_span key, bool after)
 {
     struct fc_overlay_view view = cursor->txn->view;
-    cursor->next_deferred.node = NULL;
+    cursor->next_deferred.node = nullptr;
     if (view.overlay)
         cursor->next_deferred = fc_overlay_seek(view, cursor->table, key);
     if (after && cursor->next_deferred.node && fc_span_eq(cursor->next_deferred.key, key))
@@ -140,7 +140,7 @@ enum fc_err fc_lmdb_seek(struct fc_kv_cursor *base, struct fc_span key, struct f
     if (is_cut(cursor->txn))
         return FC_E_CLOSED;
 
-    MDB_val file_key, file_value = {0};
+    MDB_val file_key, file_value = {};
     end_scan(cursor);
     seek_in_overlay(cursor, key, false);
     int rc = seek_in_file(cursor, key, &file_key, &file_value);
@@ -157,7 +157,7 @@ enum fc_err fc_lmdb_next(struct fc_kv_cursor *base, struct fc_span *found, struc
     if (is_cut(cursor->txn))
         return FC_E_CLOSED;
 
-    MDB_val file_key = {0}, file_value = {0};
+    MDB_val file_key = {}, file_value = {};
     int rc;
     if (cursor->steps < SCAN_STEPS) {
         cursor->steps++;
@@ -184,8 +184,8 @@ enum fc_err fc_lmdb_seek_before(struct fc_kv_cursor *base, struct fc_span key,
 {
     struct lmdb_cursor *cursor = (struct lmdb_cursor *)base;
     struct fc_overlay_view view = cursor->txn->view;
-    struct fc_overlay_row row = {.node = NULL};
-    MDB_val file_key = {0}, file_value = {0};
+    struct fc_overlay_row row = {.node = nullptr};
+    MDB_val file_key = {}, file_value = {};
 
     /* Find the preceding row in the overlay and in the file. An empty key asks for the last row. */
     if (view.overlay)
@@ -214,6 +214,6 @@ enum fc_err fc_lmdb_seek_before(struct fc_kv_cursor *base, struct fc_span key,
         seek_in_overlay(cursor, span(file_key), true);
         return return_file_row(cursor, file_key, file_value, found, value);
     }
-    set_position(cursor, fc_span(NULL, 0));
+    set_position(cursor, fc_span(nullptr, 0));
     return fc_lmdb_translate(rc);
 }

@@ -17,7 +17,7 @@ void fc_lmdb_deferred_finish(struct fc_lmdb_deferred *deferred)
 bool fc_lmdb_deferred_view(struct fc_lmdb_deferred *deferred, uint64_t in_file,
                            struct fc_overlay_view *view, uint64_t *number)
 {
-    *view = (struct fc_overlay_view){.overlay = NULL};
+    *view = (struct fc_overlay_view){.overlay = nullptr};
     pthread_mutex_lock(&deferred->mutex);
     bool current = in_file >= deferred->in_file;
     if (deferred->view.overlay && in_file == deferred->in_file) {
@@ -38,7 +38,7 @@ struct fc_overlay *fc_lmdb_deferred_begin(struct fc_lmdb_deferred *deferred, uin
     assert(!deferred->view.overlay);
     struct fc_overlay *overlay = fc_overlay_create();
     if (!overlay)
-        return NULL;
+        return nullptr;
     pthread_mutex_lock(&deferred->mutex);
     deferred->view.overlay = overlay;
     deferred->in_file = in_file;
@@ -66,7 +66,7 @@ void fc_lmdb_deferred_flushed(struct fc_lmdb_deferred *deferred, uint32_t commit
         deferred->in_file += commits;
         deferred->offset += view.commit - commits;
     }
-    deferred->view = (struct fc_overlay_view){.overlay = NULL};
+    deferred->view = (struct fc_overlay_view){.overlay = nullptr};
     pthread_mutex_unlock(&deferred->mutex);
     memset(deferred->added, 0, sizeof deferred->added);
     fc_overlay_release(view.overlay);

@@ -46,13 +46,13 @@ static enum fc_err open_env(struct lmdb *lmdb, const char *path, unsigned flags)
     if (!rc)
         return FC_OK;
     mdb_env_close(lmdb->env);
-    lmdb->env = NULL;
+    lmdb->env = nullptr;
     return fc_lmdb_translate(rc);
 }
 
 static enum fc_err open_tables(struct lmdb *lmdb, MDB_txn *txn, unsigned flags)
 {
-    int rc = mdb_dbi_open(txn, NULL, 0, &lmdb->names);
+    int rc = mdb_dbi_open(txn, nullptr, 0, &lmdb->names);
     for (unsigned i = 0; i < FC_TABLE_COUNT && !rc; i++)
         rc = mdb_dbi_open(txn, table_names[i], flags, &lmdb->tables[i]);
     if (rc == MDB_NOTFOUND)
@@ -64,7 +64,7 @@ static enum fc_err check_format(MDB_txn *txn)
 {
     MDB_dbi dbi;
     MDB_val value, key = val(fc_span_str(format_name));
-    int rc = mdb_dbi_open(txn, NULL, 0, &dbi);
+    int rc = mdb_dbi_open(txn, nullptr, 0, &dbi);
     if (!rc)
         rc = mdb_get(txn, dbi, &key, &value);
     if (rc)
@@ -78,7 +78,7 @@ int fc_lmdb_put_format(MDB_txn *txn)
     uint8_t bytes[4];
     fc_put_be32(bytes, FORMAT);
     MDB_val key = val(fc_span_str(format_name)), value = val(fc_span(bytes, sizeof bytes));
-    int rc = mdb_dbi_open(txn, NULL, 0, &dbi);
+    int rc = mdb_dbi_open(txn, nullptr, 0, &dbi);
     return rc ? rc : mdb_put(txn, dbi, &key, &value, 0);
 }
 
@@ -87,7 +87,7 @@ int fc_lmdb_put_format(MDB_txn *txn)
 static enum fc_err load_tables(struct lmdb *lmdb, bool create)
 {
     MDB_txn *txn;
-    int rc = mdb_txn_begin(lmdb->env, NULL, create ? 0 : MDB_RDONLY, &txn);
+    int rc = mdb_txn_begin(lmdb->env, nullptr, create ? 0 : MDB_RDONLY, &txn);
     if (rc)
         return fc_lmdb_translate(rc);
     enum fc_err err = create ? fc_lmdb_translate(fc_lmdb_put_format(txn)) : check_format(txn);
@@ -114,7 +114,7 @@ static enum fc_err create_data_file(struct lmdb *lmdb)
 
     err = load_tables(lmdb, true);
     mdb_env_close(lmdb->env);
-    lmdb->env = NULL;
+    lmdb->env = nullptr;
     if (!err)
         err = fc_lmdb_publish(lmdb->dir); /* renames the draft into place */
     if (err == FC_E_IO && fc_lmdb_is_full(lmdb->dir))
@@ -126,7 +126,7 @@ out:
     return err;
 }
 
-_Static_assert((int)FC_JOURNAL_HEAD_BYTES == (int)FC_LMDB_HEAD_BYTES, "it keeps one");
+static_assert((int)FC_JOURNAL_HEAD_BYTES == (int)FC_LMDB_HEAD_BYTES, "it keeps one");
 
 /* Journal callback that describes the last commit in `state`, and protects its pages so that it can
  * serve as a base. The pin is a read transaction: LMDB does not reuse a page that a reader might
@@ -134,12 +134,12 @@ _Static_assert((int)FC_JOURNAL_HEAD_BYTES == (int)FC_LMDB_HEAD_BYTES, "it keeps 
 static int pin_last_commit(void *ctx, struct fc_journal_state *state, void **pin)
 {
     const struct lmdb *lmdb = ctx;
-    MDB_txn *txn = NULL;
+    MDB_txn *txn = nullptr;
     int fd, rc = mdb_env_get_fd(lmdb->env, &fd);
     if (!rc && fc_lmdb_pages_head(fd, &state->number, state->head))
         rc = EIO;
     if (!rc)
-        rc = mdb_txn_begin(lmdb->env, NULL, MDB_RDONLY, &txn);
+        rc = mdb_txn_begin(lmdb->env, nullptr, MDB_RDONLY, &txn);
     *pin = txn;
     return rc;
 }
@@ -173,8 +173,8 @@ int fc_lmdb_apply_changes(const struct lmdb *lmdb, MDB_txn *txn, struct fc_span 
         }
         MDB_dbi table = lmdb->tables[change.table];
         MDB_val key = val(change.key), value = val(change.value);
-        rc =
-            change.deletes ? mdb_del(txn, table, &key, NULL) : mdb_put(txn, table, &key, &value, 0);
+        rc = change.deletes ? mdb_del(txn, table, &key, nullptr)
+                            : mdb_put(txn, table, &key, &value, 0);
     }
     /* Only successful deletions are journalled, so a row that is not found means damage. */
     return rc == MDB_NOTFOUND ? MDB_CORRUPTED : rc;
@@ -183,7 +183,7 @@ int fc_lmdb_apply_changes(const struct lmdb *lmdb, MDB_txn *txn, struct fc_span 
 static int replay_commit(const struct lmdb *lmdb, struct fc_span changes)
 {
     MDB_txn *txn;
-    int rc = mdb_txn_begin(lmdb->env, NULL, 0, &txn);
+    int rc = mdb_txn_begin(lmdb->env, nullptr, 0, &txn);
     if (rc)
         return rc;
     rc = fc_lmdb_apply_changes(lmdb, txn, changes);
@@ -219,12 +219,12 @@ static enum fc_err grow_for_replay(const struct lmdb *lmdb)
  * base intact, so the replay may be interrupted at any time. */
 static enum fc_err replay_journal(struct lmdb *lmdb, const struct fc_lmdb_recovery *recovery)
 {
-    MDB_txn *base = NULL;
+    MDB_txn *base = nullptr;
     enum fc_err err = open_base(lmdb, recovery);
     if (!err)
         err = grow_for_replay(lmdb);
     if (!err)
-        err = fc_lmdb_translate(mdb_txn_begin(lmdb->env, NULL, MDB_RDONLY, &base));
+        err = fc_lmdb_translate(mdb_txn_begin(lmdb->env, nullptr, MDB_RDONLY, &base));
     for (uint32_t i = 0; i < recovery->replay_count && !err; i++)
         err = fc_lmdb_translate(replay_commit(lmdb, fc_buf_span(&recovery->journal.changes[i])));
     mdb_txn_abort(base);
@@ -238,7 +238,7 @@ static enum fc_err replay_into_overlay(struct lmdb *lmdb, MDB_txn *base, struct 
 {
     const struct fc_overlay_view next = {lmdb->deferred.view.overlay,
                                          lmdb->deferred.view.commit + 1};
-    int64_t added[FC_TABLE_COUNT] = {0};
+    int64_t added[FC_TABLE_COUNT] = {};
     while (changes.len > 0) {
         struct fc_journal_change change;
         if (!fc_journal_change_take(&changes, &change) || change.table >= FC_TABLE_COUNT)
@@ -265,14 +265,14 @@ static enum fc_err replay_into_overlay(struct lmdb *lmdb, MDB_txn *base, struct 
  * write that finds free space reopens the store. */
 static enum fc_err open_unreplayed(struct lmdb *lmdb, const struct fc_lmdb_recovery *recovery)
 {
-    MDB_txn *base = NULL;
+    MDB_txn *base = nullptr;
     /* Undo the partial replay, by rolling the file back to its base again. The `true` keeps older
      * releases from opening the file even while its mark is lifted. */
     enum fc_err err = fc_lmdb_pages_return(recovery->fd, recovery->journal.base.head, true);
     if (!err)
         err = open_base(lmdb, recovery);
     if (!err)
-        err = fc_lmdb_translate(mdb_txn_begin(lmdb->env, NULL, MDB_RDONLY, &base));
+        err = fc_lmdb_translate(mdb_txn_begin(lmdb->env, nullptr, MDB_RDONLY, &base));
     if (err)
         return err;
 
@@ -316,10 +316,10 @@ static enum fc_err recover(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
 void fc_lmdb_close_env(struct lmdb *lmdb)
 {
     fc_journal_destroy(lmdb->journal);
-    lmdb->journal = NULL;
+    lmdb->journal = nullptr;
     if (lmdb->env)
         mdb_env_close(lmdb->env);
-    lmdb->env = NULL;
+    lmdb->env = nullptr;
 }
 
 static enum fc_err open_recovered(struct lmdb *lmdb)
@@ -346,7 +346,7 @@ static enum fc_err open_data(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
     if (err)
         return err;
 
-    (void)mdb_reader_check(lmdb->env, NULL); /* clears the slots of dead readers */
+    (void)mdb_reader_check(lmdb->env, nullptr); /* clears the slots of dead readers */
     MDB_envinfo info;
     int rc = mdb_env_info(lmdb->env, &info);
     assert(!rc);
@@ -362,14 +362,14 @@ void fc_lmdb_suspend(struct lmdb *lmdb)
     for (struct lmdb_reader *reader = LIST_FIRST(&lmdb->readers); reader;
          reader = LIST_NEXT(reader, link)) {
         mdb_txn_abort(reader->at.txn);
-        reader->at.txn = NULL;
+        reader->at.txn = nullptr;
     }
     fc_lmdb_close_env(lmdb);
 }
 
 enum fc_err fc_lmdb_resume(struct lmdb *lmdb)
 {
-    enum fc_err err = open_data(lmdb, NULL);
+    enum fc_err err = open_data(lmdb, nullptr);
     if (err)
         fc_lmdb_close_env(lmdb);
     lmdb->must_reopen = err != FC_OK;
@@ -466,7 +466,7 @@ enum fc_err fc_lmdb_open_read_only(struct lmdb *lmdb, bool writable_copy,
 enum fc_err fc_lmdb_complete_copy(const char *file)
 {
     struct lmdb copy = {.flags = MDB_NOSUBDIR | MDB_NOLOCK, .map_bytes = map_bytes_min};
-    struct fc_buf changes = {0};
+    struct fc_buf changes = {};
     int fd = -1;
     enum fc_err err = open_env(&copy, file, MDB_NOSYNC);
     if (!err)

@@ -26,7 +26,7 @@ static int write_deferred(const struct lmdb *lmdb, MDB_txn *txn)
         struct fc_overlay_row row = fc_overlay_seek(view, table, fc_span("", 0));
         for (; row.node && !rc; row = fc_overlay_next(view, &row)) {
             MDB_val key = val(row.key);
-            rc = row.deleted ? mdb_del(txn, lmdb->tables[table], &key, NULL)
+            rc = row.deleted ? mdb_del(txn, lmdb->tables[table], &key, nullptr)
                              : fc_lmdb_put_row(txn, lmdb->tables[table], &row);
             /* A deleted row need not be in the file: it may have existed only in the overlay. */
             if (rc == MDB_NOTFOUND)
@@ -38,15 +38,15 @@ static int write_deferred(const struct lmdb *lmdb, MDB_txn *txn)
 
 static int commit_deferred(const struct lmdb *lmdb)
 {
-    MDB_txn *txn = NULL;
+    MDB_txn *txn = nullptr;
     bool journalled = false;
-    int rc = mdb_txn_begin(lmdb->env, NULL, 0, &txn);
+    int rc = mdb_txn_begin(lmdb->env, nullptr, 0, &txn);
     if (!rc)
         rc = write_deferred(lmdb, txn);
     /* The journal has these rows already. An empty list of changes tells it that this commit is the
      * flush. It then always sets `journalled`, which means that LMDB need not sync. */
     if (!rc)
-        rc = fc_journal_begin(lmdb->journal, &(struct fc_buf){0}, &journalled);
+        rc = fc_journal_begin(lmdb->journal, &(struct fc_buf){}, &journalled);
     if (rc) {
         mdb_txn_abort(txn);
         return rc;

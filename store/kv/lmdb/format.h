@@ -54,9 +54,9 @@ struct table {
     uint64_t root;
 };
 
-_Static_assert(sizeof(struct page_header) == HEADER_BYTES && sizeof(struct node_header) == 8 &&
-                   sizeof(struct table) == 48,
-               "as in the file");
+static_assert(sizeof(struct page_header) == HEADER_BYTES && sizeof(struct node_header) == 8 &&
+                  sizeof(struct table) == 48,
+              "as in the file");
 
 /* A decoded node. Its spans point into the page. */
 struct node {
@@ -87,7 +87,7 @@ static inline enum fc_err node_at(const uint8_t *page, uint32_t page_bytes,
     node->flags = raw.flags;
     node->data_len = raw.low | (uint32_t)raw.high << 16;
     node->child = node->data_len | (uint64_t)raw.flags << 32;
-    node->data = fc_span(NULL, 0);
+    node->data = fc_span(nullptr, 0);
     if (header->flags == PAGE_BRANCH)
         return FC_OK;
 

@@ -4,8 +4,8 @@
 
 void fc_lmdb_advice_init(struct fc_lmdb_advice *advice)
 {
-    *advice = (struct fc_lmdb_advice){.map = NULL};
-    (void)pthread_mutex_init(&advice->mutex, NULL); /* cannot fail */
+    *advice = (struct fc_lmdb_advice){.map = nullptr};
+    (void)pthread_mutex_init(&advice->mutex, nullptr); /* cannot fail */
 }
 
 void fc_lmdb_advice_finish(struct fc_lmdb_advice *advice)

@@ -6,7 +6,6 @@
 #define FC_STORE_KV_LMDB_MADVISE_H
 
 #include <pthread.h>
-#include <stdbool.h>
 #include <stddef.h>
 
 struct fc_lmdb_advice {

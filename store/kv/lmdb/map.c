@@ -48,12 +48,12 @@ void fc_lmdb_advise(struct lmdb *lmdb)
     size_t page_bytes = (size_t)sysconf(_SC_PAGESIZE), page_number;
     if (lmdb->advised || fc_lmdb_used_bytes(lmdb) < lmdb->large_bytes)
         return;
-    if (mdb_txn_begin(lmdb->env, NULL, MDB_RDONLY, &txn) != 0)
+    if (mdb_txn_begin(lmdb->env, nullptr, MDB_RDONLY, &txn) != 0)
         return;
 
     const bool has_system_pages =
         mdb_env_stat(lmdb->env, &stat) == 0 && stat.ms_psize == page_bytes;
-    if (has_system_pages && mdb_dbi_open(txn, NULL, 0, &dbi) == 0 &&
+    if (has_system_pages && mdb_dbi_open(txn, nullptr, 0, &dbi) == 0 &&
         mdb_get(txn, dbi, &key, &value) == 0) {
         uint8_t *page = (uint8_t *)value.mv_data - (uintptr_t)value.mv_data % page_bytes;
         memcpy(&page_number, page, sizeof page_number);
@@ -67,7 +67,7 @@ void fc_lmdb_advise(struct lmdb *lmdb)
 void fc_lmdb_lock_out_readers(struct lmdb *lmdb)
 {
     fc_lmdb_gate_shut(&lmdb->gate);
-    fc_lmdb_advice_set_map(&lmdb->advice, NULL, 0);
+    fc_lmdb_advice_set_map(&lmdb->advice, nullptr, 0);
     lmdb->advised = false;
     pthread_mutex_lock(&lmdb->readers_mutex);
 }

@@ -54,7 +54,7 @@ static bool find_node(const uint8_t *page, uint32_t page_bytes, const struct pag
 static struct descent descend_one_level(const struct fc_lmdb_map *map, struct descent descent,
                                         struct fc_span key)
 {
-    const struct descent end = {0};
+    const struct descent end = {};
     const uint8_t *page = map->data + descent.page * map->page_bytes;
     struct page_header header;
     struct node node;
@@ -126,8 +126,7 @@ static void prefetch_batch(const struct fc_lmdb_map *map, const struct table *ta
         for (size_t i = 0; i < count; i++) {
             struct fc_span key = keys->key(keys->ctx, first + i, key_buf);
             bool is_active = key.len > 0 && descents[i].pages > 0;
-            descents[i] =
-                is_active ? descend_one_level(map, descents[i], key) : (struct descent){0};
+            descents[i] = is_active ? descend_one_level(map, descents[i], key) : (struct descent){};
         }
         request_pages(map, descents, count);
     }

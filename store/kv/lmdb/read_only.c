@@ -47,7 +47,7 @@ static enum fc_err copy_file(const char *path, int to)
         return FC_E_IO;
     ssize_t sent = 1;
     while (sent > 0 || (sent < 0 && errno == EINTR))
-        sent = sendfile(to, from, NULL, STEP_BYTES);
+        sent = sendfile(to, from, nullptr, STEP_BYTES);
     const enum fc_err err = sent == 0 ? FC_OK : fc_lmdb_errno(errno);
     close(from);
     return err;
@@ -55,7 +55,7 @@ static enum fc_err copy_file(const char *path, int to)
 
 enum fc_err fc_lmdb_read_only_copy(char **path, int *fd)
 {
-    char *copy_path = NULL;
+    char *copy_path = nullptr;
     *fd = fc_temporary_file_open();
     const enum fc_err err = *fd < 0 ? FC_E_IO : copy_file(*path, *fd);
     if (err)

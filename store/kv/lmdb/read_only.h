@@ -3,8 +3,6 @@
 #ifndef FC_STORE_KV_LMDB_READ_ONLY_H
 #define FC_STORE_KV_LMDB_READ_ONLY_H
 
-#include <stdbool.h>
-
 #include "store/util/err.h"
 
 /* Whether the directory exists, and writing to it or to one of the store's files is refused. */

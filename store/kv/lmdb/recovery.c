@@ -157,7 +157,7 @@ enum fc_err fc_lmdb_repair_end(const char *dir)
 enum fc_err fc_lmdb_recovery_is_needed(const char *dir, const char *data, bool *is_needed)
 {
     struct fc_lmdb_recovery recovery = {.dir = dir, .fd = -1};
-    struct fc_journal_state newest = {0};
+    struct fc_journal_state newest = {};
     bool is_repairing = false;
     enum fc_err err = read_files(&recovery, data, O_RDONLY, &newest);
     if (!err)
@@ -178,8 +178,8 @@ enum fc_err fc_lmdb_recovery_begin(struct fc_lmdb_recovery *recovery, const char
                                    const char *data, struct fc_lmdb_damage *damage)
 {
     const struct fc_journal_left *journal = &recovery->journal;
-    struct fc_lmdb_damage unreported = {0};
-    struct fc_journal_state newest = {0};
+    struct fc_lmdb_damage unreported = {};
+    struct fc_journal_state newest = {};
     *recovery = (struct fc_lmdb_recovery){.dir = dir, .fd = -1};
     if (!damage)
         damage = &unreported;

@@ -63,7 +63,7 @@ static void track_write(void *ctx, enum fc_table table, struct fc_span key)
 
 enum fc_err fc_rewrite_create(struct fc_kv *kv, struct fc_rewrite **out)
 {
-    *out = NULL;
+    *out = nullptr;
     struct fc_rewrite *rewrite = calloc(1, sizeof *rewrite);
     if (!rewrite)
         return FC_E_NOMEM;
@@ -106,7 +106,7 @@ static enum fc_err copy_changed(struct batch *batch)
     for (size_t bytes = 0; !err && batch->changed.len > 0 && bytes < BATCH_BYTES;) {
         const uint8_t *header = batch->changed.data;
         enum fc_table table = (enum fc_table)header[0];
-        struct fc_span key = fc_span(header + 2, header[1]), value = {0};
+        struct fc_span key = fc_span(header + 2, header[1]), value = {};
         batch->changed = fc_span(key.data + key.len, batch->changed.len - 2 - key.len);
 
         err = fc_kv_get(batch->from, table, key, &value);
@@ -241,7 +241,7 @@ enum fc_err fc_rewrite_switch(struct fc_rewrite *rewrite)
     if (err)
         return err;
     struct fc_kv *spare = rewrite->spare;
-    rewrite->spare = NULL;
+    rewrite->spare = nullptr;
     return fc_kv_lmdb_spare_switch(rewrite->kv, spare);
 }
 

@@ -52,13 +52,13 @@ enum fc_err fc_lmdb_prepare(struct lmdb *lmdb, bool write)
 static enum fc_err begin_txn(struct lmdb *lmdb, bool write, MDB_txn **txn)
 {
     unsigned flags = write ? 0 : MDB_RDONLY;
-    int rc = mdb_txn_begin(lmdb->env, NULL, flags, txn);
+    int rc = mdb_txn_begin(lmdb->env, nullptr, flags, txn);
     if (rc != MDB_PANIC || lmdb->open)
         return fc_lmdb_translate(rc);
     enum fc_err err = fc_lmdb_reopen(lmdb);
     if (err)
         return err;
-    return fc_lmdb_translate(mdb_txn_begin(lmdb->env, NULL, flags, txn));
+    return fc_lmdb_translate(mdb_txn_begin(lmdb->env, nullptr, flags, txn));
 }
 
 enum fc_err fc_lmdb_begin(struct fc_kv *kv, bool write, struct fc_txn **txn)
@@ -119,7 +119,7 @@ static void free_txn(struct lmdb_txn *txn)
     fc_overlay_release(txn->view.overlay);
     fc_overlay_release(txn->flushed);
     if (txn->write)
-        lmdb->writer = NULL;
+        lmdb->writer = nullptr;
     free(txn);
     if (fc_lmdb_grow_when_idle(lmdb))
         lmdb->must_grow = true; /* the next begin tries again, and reports the error */
@@ -147,10 +147,10 @@ static enum fc_err fail_txn(struct lmdb_txn *txn, int rc)
 static enum fc_err stop_deferring(struct lmdb_txn *txn)
 {
     struct lmdb *lmdb = txn->lmdb;
-    MDB_txn *direct = NULL;
+    MDB_txn *direct = nullptr;
     int rc = fc_lmdb_flush(lmdb);
     if (!rc)
-        rc = mdb_txn_begin(lmdb->env, NULL, 0, &direct);
+        rc = mdb_txn_begin(lmdb->env, nullptr, 0, &direct);
     if (rc)
         return fail_txn(txn, rc);
 
@@ -158,7 +158,7 @@ static enum fc_err stop_deferring(struct lmdb_txn *txn)
     for (struct lmdb_cursor *cursor = LIST_FIRST(&txn->cursors); cursor;
          cursor = LIST_NEXT(cursor, link)) {
         mdb_cursor_close(cursor->cursor);
-        cursor->cursor = NULL; /* if it is not reopened, LMDB rejects NULL safely */
+        cursor->cursor = nullptr; /* if it is not reopened, LMDB rejects NULL safely */
         cursor->on_row = false;
         if (!rc)
             rc = mdb_cursor_open(direct, lmdb->tables[cursor->table], &cursor->cursor);
@@ -167,7 +167,7 @@ static enum fc_err stop_deferring(struct lmdb_txn *txn)
     mdb_txn_abort(txn->txn);
     txn->flushed = txn->view.overlay;
     txn->txn = direct;
-    txn->view.overlay = NULL;
+    txn->view.overlay = nullptr;
     txn->defers = false;
     if (!rc)
         return FC_OK;
@@ -292,7 +292,7 @@ static enum fc_err write_direct(struct lmdb_txn *txn, enum fc_table table,
     MDB_dbi dbi = txn->lmdb->tables[table];
     MDB_val key = val(row->key);
     int rc =
-        row->deleted ? mdb_del(txn->txn, dbi, &key, NULL) : fc_lmdb_put_row(txn->txn, dbi, row);
+        row->deleted ? mdb_del(txn->txn, dbi, &key, nullptr) : fc_lmdb_put_row(txn->txn, dbi, row);
     if (rc == MDB_NOTFOUND && row->deleted)
         return FC_E_MISSING;
     if (!rc)
@@ -415,8 +415,8 @@ enum fc_err fc_lmdb_unmark(struct fc_txn *base, bool undo)
     }
 
     mdb_txn_abort(txn->txn);
-    txn->txn = NULL; /* if the begin fails, LMDB rejects NULL safely */
-    int rc = mdb_txn_begin(txn->lmdb->env, NULL, 0, &txn->txn);
+    txn->txn = nullptr; /* if the begin fails, LMDB rejects NULL safely */
+    int rc = mdb_txn_begin(txn->lmdb->env, nullptr, 0, &txn->txn);
     if (!rc)
         return FC_OK;
     return fail_txn(txn, rc);

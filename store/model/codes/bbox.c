@@ -106,10 +106,10 @@ static struct fc_span skip_space(struct fc_span text)
 /* Moves `*text` past the next occurrence of `word`. Returns false if there is none. */
 static bool skip_past(struct fc_span *text, const char *word)
 {
-    const uint8_t *at = text->len ? memmem(text->data, text->len, word, strlen(word)) : NULL;
+    const uint8_t *at = text->len ? memmem(text->data, text->len, word, strlen(word)) : nullptr;
     if (at)
         *text = skip(*text, (size_t)(at - text->data) + strlen(word));
-    return at != NULL;
+    return at != nullptr;
 }
 
 static bool is_one_of(uint8_t c, const char *characters)
@@ -280,7 +280,7 @@ static void add_positions(struct scan *scan, struct fc_span text, const char *al
     const char *position_ends = "";
     if (scan->dimensions == 0)
         position_ends = scan->is_geojson ? "]" : ",)";
-    double position[2] = {0}, number;
+    double position[2] = {}, number;
     unsigned count = 0; /* numbers read of the current position */
     while (text.len > 0 && !scan->invalid) {
         uint8_t c = text.data[0];
@@ -356,7 +356,7 @@ static void scan_wkt(struct scan *scan, struct fc_span text)
         return;
     }
 
-    double sides[4] = {0}; /* west, east, north, south, as in CQL */
+    double sides[4] = {}; /* west, east, north, south, as in CQL */
     for (size_t i = 0; i < 4 && !scan->invalid; i++) {
         text = skip_space(text);
         scan->invalid =
@@ -455,7 +455,7 @@ static size_t scan_geometry(struct scan *scan, struct fc_span text)
 
 bool fc_bbox_parse(struct fc_span text, struct fc_bbox *out)
 {
-    struct scan scan = {0};
+    struct scan scan = {};
     if (scan_geometry(&scan, text) == 0)
         return false;
     *out = hull_box(&scan.hull);
@@ -469,7 +469,7 @@ size_t fc_bbox_parts(struct fc_span text, struct fc_bbox *out, size_t capacity)
 
 struct fc_bbox fc_bbox_around(const struct fc_bbox *boxes, size_t count)
 {
-    struct hull hull = {0};
+    struct hull hull = {};
     for (size_t i = 0; i < count; i++)
         hull_add(&hull, boxes[i]);
     return count == 1 ? boxes[0] : hull_box(&hull);

@@ -108,7 +108,7 @@ static const struct fc_code *find_cc_license(const struct parsed_name *parsed)
     if (code && elements == elements_of(code->code))
         return code;
     if (!(elements & BY) || (elements == BY && !parsed->version))
-        return NULL; /* "Attribution" alone names no licence */
+        return nullptr; /* "Attribution" alone names no licence */
     (void)snprintf(name, sizeof name, "CC-BY%s%s%s", elements & NC ? "-NC" : "",
                    elements & ND ? "-ND" : "", elements & SA ? "-SA" : "");
     const struct fc_code *family = fc_code_find_exact(FC_CODES_LICENSE, fc_span_str(name));
@@ -128,9 +128,9 @@ static const struct fc_code *license_of(const struct parsed_name *parsed)
     if (!code || strncmp(code->code, "CC-BY", 5) == 0)
         code = find_cc_license(parsed);
     else if (parsed->elements & (NC | ND | SA) & ~elements_of(code->code))
-        return NULL; /* a restriction that this licence does not have */
+        return nullptr; /* a restriction that this licence does not have */
     if (code && parsed->version && strchr(code->code, '.') && !strstr(code->code, parsed->version))
-        return NULL; /* the code has a version, and the text names another */
+        return nullptr; /* the code has a version, and the text names another */
     /* Narrow a family to the named version, and then a version to the named port. */
     if (code && !code->family)
         code = find_variant(code, parsed->version);
@@ -145,21 +145,21 @@ static const struct fc_code *find_language_tag(struct fc_span text)
         primary_len++;
     if (primary_len < 2 || primary_len > 3 || primary_len == text.len ||
         (text.data[primary_len] != '-' && text.data[primary_len] != '_')) {
-        return NULL;
+        return nullptr;
     }
 
     end = primary_len + 1;
     while (end < text.len && fc_ascii_letter(text.data[end]))
         end++;
     if (end - primary_len > strlen("-Latn"))
-        return NULL; /* too long for a script or region, as in "no-language" */
+        return nullptr; /* too long for a script or region, as in "no-language" */
 
     /* The tag must be the whole text, not the first of a list. */
     end = primary_len;
     while (end < text.len && text.data[end] > ' ' && text.data[end] != ',')
         end++;
     if (end != text.len)
-        return NULL;
+        return nullptr;
     return fc_code_find_exact(FC_CODES_LANGUAGE, fc_span(text.data, primary_len));
 }
 
@@ -167,12 +167,12 @@ static const struct fc_code *find_language_tag(struct fc_span text)
 static struct fc_span without_parameters(enum fc_code_list list, struct fc_span text)
 {
     bool is_url = fc_ascii_begins(text, "http") && !memchr(text.data, ' ', text.len);
-    const uint8_t *end = NULL;
+    const uint8_t *end = nullptr;
     /* A ";" starts parameters only if a "=" follows, as in "text/csv; charset=utf-8" but not in
      * "CSV; JSON". */
     if (list == FC_CODES_FORMAT) {
         end = memchr(text.data, ';', text.len);
-        end = end && memchr(end, '=', text.len - (size_t)(end - text.data)) ? end : NULL;
+        end = end && memchr(end, '=', text.len - (size_t)(end - text.data)) ? end : nullptr;
     } else if (list == FC_CODES_LICENSE && is_url) {
         static const char *const tails[] = {"?", "/deed", "/legalcode"};
         for (size_t i = 0; i < sizeof tails / sizeof tails[0]; i++) {
@@ -190,15 +190,15 @@ static struct fc_span without_parameters(enum fc_code_list list, struct fc_span 
 const struct fc_code *fc_code_find(enum fc_code_list list, struct fc_span text)
 {
     struct fc_code_key key;
-    struct parsed_name parsed = {0};
+    struct parsed_name parsed = {};
     text = fc_ascii_trim(text);
     if (text.len == 0)
-        return NULL;
+        return nullptr;
     if (list == FC_CODES_SCHEME)
         return fc_scheme_read(text).code;
     if (list == FC_CODES_STATUS && fc_code_has_sign(text))
-        return NULL;
-    const struct fc_code *code = list == FC_CODES_LANGUAGE ? find_language_tag(text) : NULL;
+        return nullptr;
+    const struct fc_code *code = list == FC_CODES_LANGUAGE ? find_language_tag(text) : nullptr;
     if (code || !fc_code_key_make(without_parameters(list, text), &key))
         return code;
     code = fc_code_find_key(list, &key);
@@ -209,12 +209,12 @@ const struct fc_code *fc_code_find(enum fc_code_list list, struct fc_span text)
 
 const struct fc_code *fc_code_broader(enum fc_code_list list, const struct fc_code *code)
 {
-    return code->family ? fc_code_find_exact(list, fc_span_str(code->family)) : NULL;
+    return code->family ? fc_code_find_exact(list, fc_span_str(code->family)) : nullptr;
 }
 
 const struct fc_code *fc_code_read_license_name(const struct fc_code_key *key, size_t *end)
 {
-    struct parsed_name parsed = {0};
+    struct parsed_name parsed = {};
     for (size_t pos = 0; pos < key->len;) {
         const struct fc_code_row *row = fc_code_next_phrase(FC_CODES_LICENSE, key, &pos);
         struct parsed_name extended = parsed;
@@ -238,7 +238,7 @@ const struct fc_code *fc_code_next_with_iri(enum fc_code_list list, size_t *posi
         if (code->iri && fc_code_find(list, fc_span_str(code->iri)) == code)
             return code;
     }
-    return NULL;
+    return nullptr;
 }
 
 const struct fc_code *fc_code_each(enum fc_code_list list, size_t *position)
@@ -248,7 +248,7 @@ const struct fc_code *fc_code_each(enum fc_code_list list, size_t *position)
         if (code->code && fc_code_find_exact(list, fc_span_str(code->code)) == code)
             return code;
     }
-    return NULL;
+    return nullptr;
 }
 
 uint64_t fc_codes_version(void)

@@ -237,7 +237,7 @@ static void write_table(const struct compiler *compiler)
 int main(int argc, char **argv)
 {
     struct compiler *compiler = calloc(1, sizeof *compiler);
-    FILE *out = compiler && argc == 3 ? fopen(argv[1], "w") : NULL;
+    FILE *out = compiler && argc == 3 ? fopen(argv[1], "w") : nullptr;
     if (!out) {
         (void)fputs("cannot write the output; usage: fc-codes OUTPUT FOLDER\n", stderr);
         free(compiler);

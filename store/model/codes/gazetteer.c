@@ -62,7 +62,7 @@ static const char *const *find_region(const char *code)
 static const char *region_name(const char *code)
 {
     const char *const *row = find_region(code);
-    return row ? row[1] : NULL;
+    return row ? row[1] : nullptr;
 }
 
 /* Adds the region whose code is the first `len` characters of `code`. */
@@ -108,7 +108,7 @@ static int compare_geoname(const void *id, const void *row)
 /* `path` is what follows "geonames.org/" in an IRI, and begins with the place's id. */
 static struct fc_gazetteer_place find_geoname(const char *path)
 {
-    unsigned long id = fc_ascii_digit(*path) ? strtoul(path, NULL, 10) : 0;
+    unsigned long id = fc_ascii_digit(*path) ? strtoul(path, nullptr, 10) : 0;
     const struct geoname *row =
         bsearch(&id, geonames_by_id, sizeof geonames_by_id / sizeof geonames_by_id[0],
                 sizeof geonames_by_id[0], compare_geoname);
@@ -121,7 +121,7 @@ static struct fc_gazetteer_place find_geoname(const char *path)
     /* Continents are in `regions` under their ids. Codes of two digits there are German states. */
     char code[24];
     snprintf(code, sizeof code, "%lu", id);
-    return (struct fc_gazetteer_place){.name = id > 99 ? region_name(code) : NULL};
+    return (struct fc_gazetteer_place){.name = id > 99 ? region_name(code) : nullptr};
 }
 
 struct fc_gazetteer_place fc_gazetteer_find(const char *iri)
@@ -133,11 +133,11 @@ struct fc_gazetteer_place fc_gazetteer_find(const char *iri)
         const char *iri_part, *country;
         /* If `country` is NULL, this many letters at the start of the last segment name it. */
         size_t country_letters;
-    } registers[] = {{"/nuts/", NULL, 2},
+    } registers[] = {{"/nuts/", nullptr, 2},
                      {"/authority/continent/EUROPE", "EU", 0},
-                     {"/authority/continent/", NULL, 0},
-                     {"/authority/place/", NULL, 3},
-                     {"/authority/atu/", NULL, 3},
+                     {"/authority/continent/", nullptr, 0},
+                     {"/authority/place/", nullptr, 3},
+                     {"/authority/atu/", nullptr, 3},
                      {"//dcat-ap.de/def/politicalGeocoding/", "DE", 0},
                      {"//datos.gob.es/recurso/sector-publico/territorio/", "ES", 0}};
 
@@ -161,7 +161,7 @@ struct fc_gazetteer_place fc_gazetteer_find(const char *iri)
             add_region(&place, code, STATE_KEY_LEN);
         return place;
     }
-    return (struct fc_gazetteer_place){0};
+    return (struct fc_gazetteer_place){};
 }
 
 bool fc_gazetteer_next_name(const char **names, struct fc_span *name)
@@ -171,7 +171,7 @@ bool fc_gazetteer_next_name(const char **names, struct fc_span *name)
         return false;
     const char *end = strstr(*names, separator);
     *name = end ? fc_span(*names, (size_t)(end - *names)) : fc_span_str(*names);
-    *names = end ? end + strlen(separator) : NULL;
+    *names = end ? end + strlen(separator) : nullptr;
     return true;
 }
 

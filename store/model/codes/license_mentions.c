@@ -86,7 +86,7 @@ static const struct fc_code *read_mention(struct fc_word_reader *reader, size_t 
 
     (void)fc_code_key_make(window_of(rest), &key);
     const struct fc_code_row *row = fc_code_next_phrase(FC_CODES_LICENSE_WORD, &key, &len);
-    const struct fc_code *code = row ? &row->code : NULL;
+    const struct fc_code *code = row ? &row->code : nullptr;
     if (code && strcmp(code->code, "name") == 0)
         code = fc_code_read_license_name(&key, &len);
     if (row)

@@ -11,7 +11,7 @@ static const struct fc_code_slot *find_slot(enum fc_code_list list, uint64_t has
         if (slots[at].list == list && strncmp(stored, key, len) == 0 && stored[len] == 0)
             return &slots[at];
     }
-    return NULL;
+    return nullptr;
 }
 
 const struct fc_code *fc_code_find_key(enum fc_code_list list, const struct fc_code_key *key)
@@ -19,13 +19,13 @@ const struct fc_code *fc_code_find_key(enum fc_code_list list, const struct fc_c
     uint64_t hash = fc_fnv(FC_FNV_BASIS, fc_span(key->text, key->len));
     const struct fc_code_slot *slot = find_slot(list, hash, key->text, key->len);
     bool found = slot && rows[slot->row].role == FC_CODE_VALUE;
-    return found ? &rows[slot->row].code : NULL;
+    return found ? &rows[slot->row].code : nullptr;
 }
 
 const struct fc_code *fc_code_find_exact(enum fc_code_list list, struct fc_span text)
 {
     struct fc_code_key key;
-    return fc_code_key_make(text, &key) ? fc_code_find_key(list, &key) : NULL;
+    return fc_code_key_make(text, &key) ? fc_code_find_key(list, &key) : nullptr;
 }
 
 /* Extends the phrase byte by byte, and looks it up wherever a phrase may end. The last match is the
@@ -33,13 +33,13 @@ const struct fc_code *fc_code_find_exact(enum fc_code_list list, struct fc_span 
 const struct fc_code_row *fc_code_next_phrase(enum fc_code_list list, const struct fc_code_key *key,
                                               size_t *pos)
 {
-    const struct fc_code_row *row = NULL;
+    const struct fc_code_row *row = nullptr;
     uint64_t hash = FC_FNV_BASIS;
     size_t start = *pos;
     for (size_t at = start; at < key->len; at++) {
         hash = fc_fnv_byte(hash, (uint8_t)key->text[at]);
         const struct fc_code_slot *slot =
-            key->ends[at] ? find_slot(list, hash, key->text + start, at + 1 - start) : NULL;
+            key->ends[at] ? find_slot(list, hash, key->text + start, at + 1 - start) : nullptr;
         if (slot) {
             row = &rows[slot->row];
             *pos = at + 1;
@@ -50,7 +50,7 @@ const struct fc_code_row *fc_code_next_phrase(enum fc_code_list list, const stru
 
 const struct fc_code *fc_code_row_at(size_t position)
 {
-    return position < sizeof rows / sizeof rows[0] ? &rows[position].code : NULL;
+    return position < sizeof rows / sizeof rows[0] ? &rows[position].code : nullptr;
 }
 
 uint64_t fc_code_lists_hash(void)

@@ -19,7 +19,7 @@ static const struct fc_code *find_with(const struct fc_code *code, const char *p
     (void)snprintf(name, sizeof name, "%s:%s", code->code, part);
     const struct fc_code *found = find_code(name);
     /* The lookup ignores punctuation, and also knows other spellings. */
-    return found && strcmp(found->code, name) == 0 ? found : NULL;
+    return found && strcmp(found->code, name) == 0 ? found : nullptr;
 }
 
 const struct fc_code *fc_code_without_edition(const struct fc_code *scheme)
@@ -31,7 +31,7 @@ const struct fc_code *fc_code_without_edition(const struct fc_code *scheme)
 const char *fc_scheme_level(const struct fc_code *scheme)
 {
     const char *colon = strrchr(scheme->code, ':');
-    return colon && !fc_ascii_digit(colon[1]) ? colon + 1 : NULL;
+    return colon && !fc_ascii_digit(colon[1]) ? colon + 1 : nullptr;
 }
 
 const struct fc_code *fc_scheme_without_level(const struct fc_code *scheme)
@@ -59,7 +59,7 @@ static void add_match(struct fc_scheme_matches *matches, const struct fc_code *c
 
 struct fc_scheme_matches fc_scheme_matches(const struct fc_code *scheme)
 {
-    struct fc_scheme_matches matches = {0};
+    struct fc_scheme_matches matches = {};
     add_match(&matches, scheme);
     if (!scheme || !scheme->family)
         return matches;
@@ -187,7 +187,7 @@ struct fc_scheme_name fc_scheme_read(struct fc_span text)
     struct fc_code_key key;
     struct parts parts = {.is_inconsistent = fc_code_has_sign(text) || has_day(text)};
     if (!fc_code_key_make(text, &key))
-        return (struct fc_scheme_name){0};
+        return (struct fc_scheme_name){};
     for (size_t pos = 0; pos < key.len;) {
         const struct fc_code_row *row = fc_code_next_phrase(FC_CODES_SCHEME, &key, &pos);
         if (row)
@@ -196,12 +196,12 @@ struct fc_scheme_name fc_scheme_read(struct fc_span text)
             skip_unknown_word(&key, &pos, &parts);
     }
     if (!parts.code || parts.is_inconsistent)
-        return (struct fc_scheme_name){.is_mentioned = parts.code != NULL};
+        return (struct fc_scheme_name){.is_mentioned = parts.code != nullptr};
     return combine(&parts);
 }
 
 const struct fc_code *fc_scheme_find_exact(struct fc_span text)
 {
     const struct fc_scheme_name name = fc_scheme_read(text);
-    return name.is_exact ? name.code : NULL;
+    return name.is_exact ? name.code : nullptr;
 }

@@ -19,7 +19,7 @@ static const struct row {
 };
 
 enum { ROWS = sizeof rows / sizeof rows[0] };
-_Static_assert(ROWS < SLOTS / 4, "the hash table has room for several names of each town");
+static_assert(ROWS < SLOTS / 4, "the hash table has room for several names of each town");
 
 /* A hash table of all names, filled once. */
 static struct slot {
@@ -55,10 +55,10 @@ static void fill_slots(void)
 struct fc_town fc_town_find(struct fc_span name, const char *country)
 {
     char wanted_bytes[NAME_BYTES], bytes[NAME_BYTES];
-    const struct row *best = NULL;
+    const struct row *best = nullptr;
     unsigned count = 0;
     if (name.len == 0 || name.len >= NAME_BYTES)
-        return (struct fc_town){0};
+        return (struct fc_town){};
     pthread_once(&once, fill_slots);
     const struct fc_span wanted = folded(name, wanted_bytes);
     for (size_t at = fc_quick_hash(0, wanted) % SLOTS; slots[at].row > 0; at = (at + 1) % SLOTS) {
@@ -71,7 +71,7 @@ struct fc_town fc_town_find(struct fc_span name, const char *country)
             best = row;
     }
     if (!best)
-        return (struct fc_town){0};
+        return (struct fc_town){};
     const struct fc_point point = {((double)best->latitude - 90000) / 1000,
                                    ((double)best->longitude - 180000) / 1000};
     return (struct fc_town){name_at(best, 1), best->country, point, best->people, count > 1};

@@ -13,7 +13,7 @@
 
 static const char *country_named(const char *text, bool is_country_field)
 {
-    const char *country = text ? fc_country_find(fc_span_str(text)) : NULL;
+    const char *country = text ? fc_country_find(fc_span_str(text)) : nullptr;
     if (text && !country && is_country_field)
         country = fc_country_find_by_number(fc_span_str(text));
     return country;
@@ -22,7 +22,7 @@ static const char *country_named(const char *text, bool is_country_field)
 const char *fc_desc_country_of_text(const char *text, bool is_country_field)
 {
     if (!text || fc_country_is_continent(fc_span_str(text)))
-        return NULL;
+        return nullptr;
     const char *country = fc_country_of_site(fc_span_str(text));
     if (!country && is_country_field && strlen(text) <= 3)
         country = country_named(text, true);
@@ -42,8 +42,8 @@ static const char *country_of(struct fc_describer *describer, struct fc_desc_obj
 {
     /* Try the addresses within the object, then its title if the object stands for a country, and
      * then its own text or IRI. */
-    const struct fc_desc_node *inner = levels > 0 ? fc_desc_node_of(describer, object) : NULL;
-    const char *country = inner ? country_within(describer, inner, levels - 1) : NULL;
+    const struct fc_desc_node *inner = levels > 0 ? fc_desc_node_of(describer, object) : nullptr;
+    const char *country = inner ? country_within(describer, inner, levels - 1) : nullptr;
     const bool is_country_field =
         object->property == FC_PROP_COUNTRY || object->property == FC_PROP_JURISDICTION;
     if (!country && is_country_field)
@@ -51,7 +51,7 @@ static const char *country_of(struct fc_describer *describer, struct fc_desc_obj
     if (!country)
         country = country_named(fc_desc_scalar(describer, object), is_country_field);
     /* A text that names no country counts as unused, which leaves it to the full-text search. */
-    object->is_used = country != NULL;
+    object->is_used = country != nullptr;
     return country;
 }
 
@@ -59,7 +59,7 @@ static const char *country_of(struct fc_describer *describer, struct fc_desc_obj
 static const char *country_within(struct fc_describer *describer, const struct fc_desc_node *node,
                                   unsigned levels)
 {
-    const char *country = NULL;
+    const char *country = nullptr;
     for (const enum fc_property *property =
              FC_PROPS(FC_PROP_ADDRESS, FC_PROP_COUNTRY, FC_PROP_HEADQUARTERS, FC_PROP_LOCATION);
          *property; property++) {
@@ -94,7 +94,7 @@ static bool all_countries_within(struct fc_describer *describer, const struct fc
         for (uint32_t i = 0; i < objects.count; i++) {
             struct fc_desc_object *object = &objects.items[i];
             const struct fc_desc_node *inner =
-                levels > 0 ? fc_desc_node_of(describer, object) : NULL;
+                levels > 0 ? fc_desc_node_of(describer, object) : nullptr;
             const char *name = object->node ? fc_desc_id(object->node) : object->text;
             if (inner && *property == FC_PROP_COUNTRY)
                 name = fc_desc_first_scalar(describer, inner, FC_PROP_TITLE);
@@ -122,7 +122,7 @@ static const char *normalise_contact(struct fc_describer *describer, const char 
                                      const char *(*normalise)(const char *, char *))
 {
     char out[FC_CONTACT_BYTES];
-    return text && normalise(text, out) ? fc_desc_copy(describer, out, strlen(out)) : NULL;
+    return text && normalise(text, out) ? fc_desc_copy(describer, out, strlen(out)) : nullptr;
 }
 
 /* Returns the first value of the property that `normalise` accepts, or NULL. */
@@ -131,7 +131,7 @@ static const char *first_valid_contact(struct fc_describer *describer,
                                        const char *(*normalise)(const char *, char *))
 {
     struct fc_desc_objects objects = fc_desc_objects_of(describer, node, property);
-    const char *found = NULL;
+    const char *found = nullptr;
     for (uint32_t i = 0; !found && i < objects.count; i++)
         found =
             normalise_contact(describer, fc_desc_scalar(describer, &objects.items[i]), normalise);
@@ -148,7 +148,7 @@ static struct fc_desc_texts organisation_of(struct fc_describer *describer,
                                             const struct fc_stmt_node *node)
 {
     const struct fc_stmt_value *value = fc_stmt_values_named(node, "organization-name");
-    struct fc_desc_list names = {0};
+    struct fc_desc_list names = {};
     if (!value && fc_stmt_has_type_named(node, "Person"))
         value = fc_stmt_values_named(node, "memberOf");
     if (value && value->kind == FC_STMT_NODE && !value->next)
@@ -169,9 +169,9 @@ static struct fc_desc_texts organisation_of(struct fc_describer *describer,
 static void read_agent_node(struct fc_describer *describer, const struct fc_desc_node *node,
                             enum fc_property role, struct fc_desc_agent *agent)
 {
-    struct fc_desc_list names = {0};
-    struct fc_desc_list aliases = {0};
-    struct fc_desc_list urls = {0};
+    struct fc_desc_list names = {};
+    struct fc_desc_list aliases = {};
+    struct fc_desc_list urls = {};
     if (role != FC_PROP_CREATOR && role != FC_PROP_CONTACT)
         agent->names = organisation_of(describer, node->source);
     agent->names = agent->names.count > 0 ? agent->names : fc_desc_names(describer, node);
@@ -190,7 +190,7 @@ static void read_agent_node(struct fc_describer *describer, const struct fc_desc
     /* The agent's URL is the first address that is a web URL (`true`). */
     fc_desc_add_addresses(describer, &urls, node,
                           FC_PROPS(FC_PROP_URL, FC_PROP_HOMEPAGE, FC_PROP_PAGE), true);
-    agent->url = urls.count > 0 ? *(const char **)urls.items : NULL;
+    agent->url = urls.count > 0 ? *(const char **)urls.items : nullptr;
 }
 
 /* Returns the node that describes an agent. A reference may name the agent's credential, whose
@@ -221,7 +221,7 @@ static void read_shared_node(struct fc_describer *describer, struct fc_desc_agen
 {
     struct fc_desc_objects titles =
         fc_desc_objects_of(describer, describer->subject, FC_PROP_TITLE);
-    struct fc_desc_list names = {0};
+    struct fc_desc_list names = {};
     fc_desc_add_texts(describer, &names,
                       fc_desc_preferred_objects(describer, describer->subject, FC_PROP_LEGAL_NAME));
     bool has_legal_name = names.count > 0;
@@ -238,7 +238,7 @@ static struct fc_desc_agent read_agent(struct fc_describer *describer,
 {
     struct fc_desc_agent agent = {.iri = fc_desc_iri(describer, object)};
     const struct fc_desc_node *node = agent_node(describer, object);
-    agent.node = node ? node->source : NULL;
+    agent.node = node ? node->source : nullptr;
     if (node == describer->subject && describer->class != FC_CLASS_PARTICIPANT)
         read_shared_node(describer, &agent);
     else if (node)
@@ -254,7 +254,7 @@ static struct fc_desc_agent read_agent(struct fc_describer *describer,
     }
     /* A literal that is neither an IRI nor an address is the agent's name. */
     if (!is_identified(&agent) && object->text) {
-        struct fc_desc_list names = {0};
+        struct fc_desc_list names = {};
         fc_desc_add_texts(describer, &names, (struct fc_desc_objects){object, 1});
         agent.names = fc_desc_dedup_texts(describer, &names);
     }
@@ -270,7 +270,7 @@ static struct fc_desc_agents responsible_parties(struct fc_describer *describer)
                                         "vendor",           "distributor", "custodian"};
     struct fc_desc_objects parties =
         fc_desc_objects_of(describer, describer->subject, FC_PROP_PARTY);
-    struct fc_desc_list agents = {0};
+    struct fc_desc_list agents = {};
     for (size_t k = 0; agents.count == 0 && k < sizeof roles / sizeof roles[0]; k++) {
         for (uint32_t i = 0; i < parties.count; i++) {
             const char *role = fc_desc_first_scalar(describer, parties.items[i].node, FC_PROP_ROLE);
@@ -326,7 +326,7 @@ static void order_authors(struct fc_describer *describer, struct fc_desc_agent *
 static struct fc_desc_agents read_agents(struct fc_describer *describer, enum fc_property property)
 {
     struct fc_desc_objects objects = fc_desc_objects_of(describer, describer->subject, property);
-    struct fc_desc_list agents = {0};
+    struct fc_desc_list agents = {};
     for (uint32_t i = 0; i < objects.count; i++) {
         struct fc_desc_agent agent = read_agent(describer, &objects.items[i]);
         if (is_identified(&agent))
@@ -386,7 +386,7 @@ static void choose_provider(struct fc_describer *describer, struct fc_desc_agent
 {
     struct fc_description *about = describer->result;
     struct fc_desc_agent chosen = agents.items[0];
-    struct fc_desc_list names = {0};
+    struct fc_desc_list names = {};
     bool several = false;
     for (uint32_t i = 0; i < agents.count && !several; i++) {
         const struct fc_desc_agent *agent = &agents.items[i];
@@ -415,7 +415,7 @@ static const char *address_part(struct fc_describer *describer, enum fc_property
 {
     struct fc_desc_objects addresses =
         fc_desc_objects_of(describer, describer->subject, FC_PROP_ADDRESS);
-    const char *text = NULL;
+    const char *text = nullptr;
     if (addresses.count == 0)
         addresses = fc_desc_objects_of(describer, describer->subject, FC_PROP_HEADQUARTERS);
     for (uint32_t i = 0; !text && i < addresses.count; i++)
@@ -429,7 +429,7 @@ static void describe_participant(struct fc_describer *describer)
     struct fc_description *about = describer->result;
     struct fc_desc_objects objects =
         fc_desc_objects_of(describer, describer->subject, FC_PROP_REGISTRATION);
-    struct fc_desc_list numbers = {0};
+    struct fc_desc_list numbers = {};
     about->street = address_part(describer, FC_PROP_STREET);
     about->postcode = address_part(describer, FC_PROP_POSTCODE);
     about->locality = address_part(describer, FC_PROP_LOCALITY);

@@ -104,7 +104,7 @@ const struct fc_attestation *fc_attestations_find_withdrawal(struct fc_attestati
                                                              const struct fc_code *claimed,
                                                              uint64_t now_ms)
 {
-    const struct fc_attestation *found = NULL;
+    const struct fc_attestation *found = nullptr;
     bool is_provider_certified = false;
     for (uint32_t i = 0; claimed && i < attestations.count; i++) {
         const struct fc_attestation *item = &attestations.items[i];
@@ -114,7 +114,7 @@ const struct fc_attestation *fc_attestations_find_withdrawal(struct fc_attestati
         const bool confirms = fc_scheme_satisfies(item->scheme, claimed);
         if (confirms && fc_attestation_state(item, now_ms) == FC_ATTESTATION_CURRENT) {
             if (!is_about_provider)
-                return NULL;
+                return nullptr;
             is_provider_certified = true;
         }
         /* A row about the provider says nothing of this offer if it names a service. */
@@ -123,7 +123,8 @@ const struct fc_attestation *fc_attestations_find_withdrawal(struct fc_attestati
             (!is_about_provider || (!found && !item->service)))
             found = item;
     }
-    return found && found->kind == FC_ATTESTATION_PROVIDER && is_provider_certified ? NULL : found;
+    return found && found->kind == FC_ATTESTATION_PROVIDER && is_provider_certified ? nullptr
+                                                                                    : found;
 }
 
 const char *fc_attestation_state_name(enum fc_attestation_state state)
@@ -151,7 +152,7 @@ static enum fc_attestation_problem released_problem(enum fc_attestation_problem 
  * follow one. */
 static void pack_key_and_extension(struct fc_buf *out, const struct fc_attestation *attestation)
 {
-    struct fc_buf field = {0};
+    struct fc_buf field = {};
     if (attestation->caveats == 0 && attestation->problem <= FC_PROBLEM_ISSUER_UNKNOWN &&
         !attestation->mirror.url && attestation->issuer_expires_ms == 0 &&
         attestation->issuer_silent_ms == 0) {
@@ -181,7 +182,7 @@ void fc_attestation_pack(const struct fc_attestation *attestation, struct fc_buf
     fc_pack_uint(out, attestation->kind);
     fc_pack_uint(out, released_problem(attestation->problem));
     pack_text(out, attestation->detail);
-    pack_text(out, attestation->scheme ? attestation->scheme->code : NULL);
+    pack_text(out, attestation->scheme ? attestation->scheme->code : nullptr);
     pack_text(out, attestation->issuer);
     pack_text(out, attestation->issuer_name);
     fc_pack_uint(out, fc_attestation_start_ms(attestation));
@@ -197,7 +198,7 @@ void fc_attestation_pack(const struct fc_attestation *attestation, struct fc_buf
 static const char *unpack_text(struct fc_unpack *in, struct fc_arena *arena)
 {
     const struct fc_span text = fc_unpack_bin(in, FC_CONTENT_BYTES_MAX);
-    const char *copy = text.len > 0 ? fc_arena_copy(arena, text) : NULL;
+    const char *copy = text.len > 0 ? fc_arena_copy(arena, text) : nullptr;
     if (text.len > 0 && !copy)
         fc_unpack_fail(in, FC_E_NOMEM);
     return copy;
@@ -227,7 +228,7 @@ static void unpack_key_and_extension(struct fc_unpack *in, struct fc_arena *aren
 {
     struct fc_span extension = fc_unpack_bin(in, FC_CONTENT_BYTES_MAX);
     const struct fc_span key = fc_span_take(&extension, '\0');
-    out->key = key.len > 0 ? fc_arena_copy(arena, key) : NULL;
+    out->key = key.len > 0 ? fc_arena_copy(arena, key) : nullptr;
     enum fc_err err = key.len > 0 && !out->key ? FC_E_NOMEM : FC_OK;
     if (err == FC_OK && extension.len > 0)
         err = unpack_extension(extension, arena, out);
@@ -238,7 +239,7 @@ static void unpack_key_and_extension(struct fc_unpack *in, struct fc_arena *aren
 static void unpack_attestation(struct fc_unpack *in, struct fc_arena *arena,
                                struct fc_attestation *out)
 {
-    *out = (struct fc_attestation){0};
+    *out = (struct fc_attestation){};
     fc_unpack_array(in, PACKED_FIELDS, PACKED_FIELDS);
     out->kind = (enum fc_attestation_kind)fc_unpack_uint(in, FC_ATTESTATION_PROVIDER);
     out->problem = (enum fc_attestation_problem)fc_unpack_uint(in, FC_ATTESTATION_PROBLEMS - 1);
@@ -263,7 +264,7 @@ enum fc_err fc_attestations_unpack(struct fc_span bytes, struct fc_arena *arena,
 {
     struct fc_unpack in;
     uint32_t count = 0;
-    *out = (struct fc_attestations){0};
+    *out = (struct fc_attestations){};
     /* Count the attestations first, so that they can be allocated as one array. */
     fc_unpack_init(&in, bytes);
     while (in.pos < in.len && in.err == FC_OK) {

@@ -23,7 +23,7 @@ static inline bool fc_is_register_media_type(struct fc_span media_type)
  * `ends` is true if the problem ends an attestation that was once valid. A problem's position is
  * stored, and sent over the control socket, so new ones go at the end. */
 #define FC_ATTESTATION_PROBLEM_TABLE(X)                                                            \
-    X(NONE, NULL, false)                                                                           \
+    X(NONE, nullptr, false)                                                                        \
     X(REVOKED, "revoked", true)                                                                    \
     X(SUSPENDED, "suspended", true)                                                                \
     X(WITHDRAWN, "withdrawn", true)                                                                \

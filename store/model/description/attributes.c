@@ -81,7 +81,8 @@ static double factor_of(enum fc_attribute attribute, struct fc_span unit)
         {FC_UNIT_NONE, 1,
          "vCPU=vCPUs=vCore=vCores=GPU=GPUs=core=cores=Kern=Kerne=x=C62=NUM=UNITLESS"},
     };
-    const uint8_t *slash = fc_span_contains(unit, ":") ? memrchr(unit.data, '/', unit.len) : NULL;
+    const uint8_t *slash =
+        fc_span_contains(unit, ":") ? memrchr(unit.data, '/', unit.len) : nullptr;
     if (!slash && unit.len > 0)
         slash = memrchr(unit.data, ':', unit.len);
     if (slash)
@@ -117,7 +118,7 @@ static bool read_days(struct fc_span text, double *days)
 /* Removes the kind of disk from the unit in "200 GB SSD". */
 static struct fc_span without_medium(struct fc_span text)
 {
-    static const char *const media[] = {"ssd", "nvme", "hdd", "nvme ssd", "nvme-ssd", NULL};
+    static const char *const media[] = {"ssd", "nvme", "hdd", "nvme ssd", "nvme-ssd", nullptr};
     struct fc_span rest = text;
     const struct fc_span unit = fc_span_take(&rest, ' ');
     return fc_ascii_is_one_of(rest, media) ? unit : text;
@@ -192,7 +193,7 @@ static struct fc_attribute_value read_quantity(enum fc_attribute attribute, stru
     double amount;
     if (!fc_attribute_read_amount(attribute, text, unit, &amount) || amount < definition->least ||
         amount > units[definition->unit].most)
-        return (struct fc_attribute_value){0};
+        return (struct fc_attribute_value){};
     const double steps = amount * units[definition->unit].steps;
     const double whole_steps =
         definition->lower_is_better ? ceil(steps - rounding) : floor(steps + rounding);
@@ -205,7 +206,7 @@ static struct fc_attribute_value read_quantity(enum fc_attribute attribute, stru
 static bool normalise_code(struct fc_span text, char out[FC_ATTRIBUTE_CODE_BYTES])
 {
     static const char *const makers[] = {"nvidia",  "amd",      "intel", "tesla",
-                                         "geforce", "instinct", NULL};
+                                         "geforce", "instinct", nullptr};
     size_t len = 0;
     for (size_t at = 0, end; at < text.len; at = end + 1) {
         for (end = at; end < text.len && !memchr(" -_", text.data[end], 3);)
@@ -273,10 +274,10 @@ static struct fc_attribute_value read_code(enum fc_attribute attribute, struct f
     text = without_signs(text, plain, sizeof plain);
     if (fc_attributes[attribute].has_versions)
         text = without_version(text);
-    struct fc_attribute_value value = {0};
+    struct fc_attribute_value value = {};
     const char *codes = fc_attributes[attribute].codes;
     if (!normalise_code(text, value.code))
-        return (struct fc_attribute_value){0};
+        return (struct fc_attribute_value){};
     value.is_known = !codes;
     for (struct fc_span rest = fc_span_str(codes ? codes : ""); rest.len > 0 && !value.is_known;) {
         struct fc_span spellings = fc_span_take(&rest, ' ');
@@ -286,7 +287,7 @@ static struct fc_attribute_value read_code(enum fc_attribute attribute, struct f
         value = (struct fc_attribute_value){.is_known = true};
         memcpy(value.code, code.data, code.len);
     }
-    return value.is_known ? value : (struct fc_attribute_value){0};
+    return value.is_known ? value : (struct fc_attribute_value){};
 }
 
 struct fc_attribute_value fc_attribute_read(enum fc_attribute attribute, struct fc_span text,

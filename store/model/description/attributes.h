@@ -105,7 +105,7 @@ enum fc_attribute {
         FC_ATTRIBUTES
 };
 
-_Static_assert(FC_ATTRIBUTES < 32, "a set of attributes has 32 bits");
+static_assert(FC_ATTRIBUTES < 32, "a set of attributes has 32 bits");
 enum { FC_ATTRIBUTES_ALL = (1 << FC_ATTRIBUTES) - 1 };
 
 extern const struct fc_attribute_definition fc_attributes[FC_ATTRIBUTES];

@@ -24,7 +24,7 @@ struct fc_monthly fc_desc_monthly(const struct fc_description *about,
                                   const struct fc_price_period *period)
 {
     if (about->flavour_count > 0) /* no price belongs to any one of them */
-        return (struct fc_monthly){0};
+        return (struct fc_monthly){};
     struct fc_monthly monthly = {.is_known = about->free == FC_DESC_YES && !about->has_cost};
     if (about->plans.count > 0)
         monthly = period->monthly;
@@ -66,11 +66,11 @@ static void add_certificates(struct fc_buf *out, const struct fc_description *ab
                              uint64_t now_ms)
 {
     const struct fc_desc_certificates certificates = about->certificates;
-    struct fc_buf added = {0}; /* the addresses of schemes; there are few */
+    struct fc_buf added = {}; /* the addresses of schemes; there are few */
     for (uint32_t i = 0; i < certificates.count; i++) {
         const struct fc_code *scheme = certificates.items[i].scheme;
         const struct fc_code *const *known = (const struct fc_code *const *)(void *)added.data;
-        bool is_new = scheme != NULL;
+        bool is_new = scheme != nullptr;
         for (size_t k = 0; is_new && k < added.len / sizeof *known; k++)
             is_new = known[k] != scheme;
         if (!is_new ||

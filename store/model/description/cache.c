@@ -17,7 +17,7 @@ static inline struct fc_desc_cache_slot *find_slot(struct fc_desc_cache *cache, 
 {
     *is_hit = false;
     if (!cache || text.len == 0 || text.len > FC_DESC_CACHE_TEXT_BYTES)
-        return NULL;
+        return nullptr;
     /* IRIs differ most at their ends, so only the end is hashed. A hash selects a pair of slots. */
     const size_t tail = text.len < 16 ? text.len : 16;
     const uint64_t hash =

@@ -11,16 +11,16 @@
 static const struct fc_code *find_code(struct fc_describer *describer, int list, const char *text)
 {
     if (!text || list == FC_DESC_NO_CODES)
-        return NULL;
+        return nullptr;
     return fc_desc_cache_code(describer->cache, (enum fc_code_list)list, fc_span_str(text));
 }
 
 static struct fc_desc_texts one_label(struct fc_describer *describer, const char *text,
                                       const char *language)
 {
-    struct fc_desc_text *label = text ? fc_desc_alloc(describer, sizeof *label) : NULL;
+    struct fc_desc_text *label = text ? fc_desc_alloc(describer, sizeof *label) : nullptr;
     if (!label)
-        return (struct fc_desc_texts){0};
+        return (struct fc_desc_texts){};
     *label = (struct fc_desc_text){text, language};
     return (struct fc_desc_texts){label, 1};
 }
@@ -37,7 +37,7 @@ static void read_value_node(struct fc_describer *describer, const struct fc_desc
     out->labels = fc_desc_names(describer, node);
     for (; *property; property++) {
         struct fc_desc_objects objects = fc_desc_preferred_objects(describer, node, *property);
-        const char *text = objects.count > 0 ? fc_desc_scalar(describer, objects.items) : NULL;
+        const char *text = objects.count > 0 ? fc_desc_scalar(describer, objects.items) : nullptr;
         if (!out->code)
             out->code = find_code(describer, list, text);
         if (text && fc_iri_ok(text))
@@ -78,7 +78,7 @@ static const struct fc_code *duration_code(struct fc_describer *describer,
                                             (int)integer_len, count, units[i].after));
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Some portals name a licence as the dct:type (FC_PROP_NATURE) of a licence document. Of several
@@ -87,7 +87,7 @@ static const struct fc_code *license_by_type(struct fc_describer *describer,
                                              const struct fc_desc_node *node)
 {
     const struct fc_desc_objects types = fc_desc_objects_of(describer, node, FC_PROP_NATURE);
-    const struct fc_code *found = NULL;
+    const struct fc_code *found = nullptr;
     for (uint32_t i = 0; i < types.count && (!found || found->open); i++) {
         const struct fc_code *code =
             find_code(describer, FC_CODES_LICENSE, fc_desc_iri(describer, &types.items[i]));
@@ -105,7 +105,7 @@ static const struct fc_code *code_of_label(struct fc_describer *describer, int l
     if (code || list != FC_CODES_FORMAT)
         return code;
     const char *word = strcasestr(label, " format");
-    return word ? find_code(describer, list, strchr(word + 1, ' ')) : NULL;
+    return word ? find_code(describer, list, strchr(word + 1, ' ')) : nullptr;
 }
 
 /* Reads the value that `object`, the object of an RDF statement, stands for. `node` is the node
@@ -153,7 +153,7 @@ bool fc_desc_value(struct fc_describer *describer, struct fc_desc_object *object
                 (int64_t)strlen(out->labels.items[0].text) / FC_DESC_BYTES_PER_COST;
     } else {
         *out = read_value(describer, object, node, list);
-        struct fc_desc_value *cached = node ? fc_desc_alloc(describer, sizeof *cached) : NULL;
+        struct fc_desc_value *cached = node ? fc_desc_alloc(describer, sizeof *cached) : nullptr;
         if (cached) {
             *cached = *out;
             node->cached_value = cached;
@@ -194,7 +194,7 @@ void fc_desc_add_values(struct fc_describer *describer, struct fc_desc_list *val
     bool may_name_several = list == FC_CODES_FORMAT || list == FC_CODES_LANGUAGE;
     for (uint32_t i = 0; i < objects.count; i++) {
         struct fc_desc_value value;
-        const char *text = may_name_several ? fc_desc_text(describer, &objects.items[i]) : NULL;
+        const char *text = may_name_several ? fc_desc_text(describer, &objects.items[i]) : nullptr;
         if (!fc_desc_value(describer, &objects.items[i], list, &value))
             continue;
         if (may_name_several && !value.code && value.labels.count > 0)
@@ -209,8 +209,8 @@ struct fc_desc_values fc_desc_read_values(struct fc_describer *describer,
                                           enum fc_property property, int list)
 {
     if (!fc_desc_has(node, property))
-        return (struct fc_desc_values){0};
-    struct fc_desc_list values = {0};
+        return (struct fc_desc_values){};
+    struct fc_desc_list values = {};
     fc_desc_add_values(describer, &values, fc_desc_objects_of(describer, node, property), list);
     return fc_desc_dedup_values(describer, &values);
 }
@@ -241,7 +241,7 @@ static void add_preferred(struct fc_describer *describer, struct fc_desc_list *v
 {
     /* Each run of objects with the same rank comes from one property. */
     for (uint32_t i = 0, end = 0; i < objects.count && !has_code(values); i = end) {
-        struct fc_desc_list candidates = {0};
+        struct fc_desc_list candidates = {};
         while (end < objects.count &&
                objects.items[end].synonym_rank == objects.items[i].synonym_rank)
             end++;
@@ -278,7 +278,7 @@ static void add_license(struct fc_describer *describer, struct fc_desc_list *val
 static bool add_named_licenses(struct fc_describer *describer, struct fc_desc_list *values,
                                struct fc_desc_value value)
 {
-    struct fc_license_mentions found = {0};
+    struct fc_license_mentions found = {};
     for (uint32_t i = 0; i < value.labels.count && describer->budget > 0; i++) {
         const struct fc_span text = fc_span_str(value.labels.items[i].text);
         describer->budget -= (int64_t)text.len / 8; /* scanning a text costs more than reading it */
@@ -292,11 +292,11 @@ static bool add_named_licenses(struct fc_describer *describer, struct fc_desc_li
         add_license(describer, values, value);
     for (unsigned i = 0; i < found.count; i++) {
         /* Only the first licence keeps the value's labels, so that they are searched. */
-        struct fc_desc_value named = value.code || i > 0 ? (struct fc_desc_value){0} : value;
+        struct fc_desc_value named = value.code || i > 0 ? (struct fc_desc_value){} : value;
         named.code = found.codes[i];
         /* The value's IRI cannot be assigned to one of several licences. */
         if (found.count != 1)
-            named.iri = NULL;
+            named.iri = nullptr;
         add_license(describer, values, named);
     }
     return value.code || found.count > 0;
@@ -310,8 +310,8 @@ struct fc_desc_values fc_desc_licenses(struct fc_describer *describer,
 {
     struct fc_desc_objects stated = fc_desc_objects_of(describer, node, FC_PROP_LICENSE);
     struct fc_desc_objects rights = fc_desc_objects_of(describer, node, FC_PROP_RIGHTS);
-    struct fc_desc_list preferred = {0};
-    struct fc_desc_list values = {0};
+    struct fc_desc_list preferred = {};
+    struct fc_desc_list values = {};
     struct fc_desc_value value;
     add_preferred(describer, &preferred, stated, FC_CODES_LICENSE);
     for (uint32_t i = 0; i < preferred.count; i++) {
@@ -331,7 +331,7 @@ struct fc_desc_values fc_desc_licenses(struct fc_describer *describer,
     for (uint32_t i = 0; i < rights.count; i++) {
         if (fc_desc_value(describer, &rights.items[i], FC_CODES_LICENSE, &value)) {
             if (!value.code)
-                value.iri = NULL;
+                value.iri = nullptr;
             add_named_licenses(describer, &values, value);
         }
     }
@@ -341,13 +341,13 @@ struct fc_desc_values fc_desc_licenses(struct fc_describer *describer,
 struct fc_desc_values fc_desc_formats(struct fc_describer *describer,
                                       const struct fc_desc_node *node)
 {
-    struct fc_desc_list values = {0};
+    struct fc_desc_list values = {};
     add_preferred(describer, &values, fc_desc_objects_of(describer, node, FC_PROP_FORMAT),
                   FC_CODES_FORMAT);
     if (!has_code(&values)) {
         /* Media types come second, because a named format is more exact than, say, application/zip.
          * If there are unknown formats, only known media types are added to them. */
-        struct fc_desc_list types = {0};
+        struct fc_desc_list types = {};
         add_preferred(describer, &types, fc_desc_objects_of(describer, node, FC_PROP_MEDIA_TYPE),
                       FC_CODES_FORMAT);
         const struct fc_desc_value *items = types.items;

@@ -23,7 +23,7 @@ const char *fc_desc_member_identifier(struct fc_describer *describer,
                                       const struct fc_desc_node *node)
 {
     const struct fc_desc_objects objects = fc_desc_objects_of(describer, node, FC_PROP_IDENTIFIER);
-    const char *found = NULL;
+    const char *found = nullptr;
     for (uint32_t i = 0; i < objects.count; i++) {
         if (!fc_is_member_identifier(objects.items[i].text))
             continue;
@@ -81,7 +81,7 @@ static int compare_mentions(const void *a, const void *b)
 static void merge(struct fc_describer *describer, struct mention *mentions, size_t count)
 {
     struct fc_desc_node *company = mentions[0].node;
-    struct fc_desc_list others = {0};
+    struct fc_desc_list others = {};
     if (!company || count < 2)
         return;
     for (size_t i = 1; i < count; i++) {
@@ -90,7 +90,7 @@ static void merge(struct fc_describer *describer, struct mention *mentions, size
                            sizeof(struct fc_desc_node *));
         mentions[i].node = company;
         mentions[i].object->node = company;
-        mentions[i].object->text = NULL;
+        mentions[i].object->text = nullptr;
     }
     fc_desc_absorb_nodes(describer, company, (struct fc_desc_node **)others.items, others.count);
 }
@@ -140,7 +140,7 @@ static void merge_in_role(struct fc_describer *describer, const struct fc_desc_n
                           const enum fc_property *properties, unsigned hops)
 {
     const bool are_providers = properties[0] == FC_PROP_PROVIDER;
-    struct fc_desc_list list = {0};
+    struct fc_desc_list list = {};
     for (; *properties; properties++) {
         const struct fc_desc_objects objects = fc_desc_objects_of(describer, holder, *properties);
         for (uint32_t i = 0; i < objects.count; i++) {

@@ -53,7 +53,7 @@ static bool add_entry(struct fc_describer *describer, struct fc_desc_list *texts
  * have been left out, the last text is FC_STATUS_INCOMPLETE. */
 struct fc_desc_strings fc_summary_statuses(struct fc_describer *describer)
 {
-    struct fc_desc_list texts = {0};
+    struct fc_desc_list texts = {};
     bool complete = true;
     for (uint32_t i = 0; i < describer->statements->credential_count; i++) {
         const struct fc_desc_node *credential =

@@ -24,13 +24,13 @@ static const char *from_numbers(struct fc_describer *describer, const char *text
     for (size_t i = 0; i < 3; i++) {
         if (i > 0) {
             if (*text == '\0' || !strchr("./-", *text))
-                return NULL;
+                return nullptr;
             text++;
         }
         len = digits_at(text);
         if (len == 0 || len > 4)
-            return NULL;
-        numbers[i] = (unsigned)strtoul(text, NULL, 10);
+            return nullptr;
+        numbers[i] = (unsigned)strtoul(text, nullptr, 10);
         text += len;
     }
 
@@ -38,7 +38,7 @@ static const char *from_numbers(struct fc_describer *describer, const char *text
     const bool date_ends = *text == '\0' || *text == ' ' || *text == 'T'; /* a time may follow */
     const bool is_range = strchr(text, '/') || strstr(text, " - ");
     if (!has_year || !date_ends || is_range)
-        return NULL;
+        return nullptr;
 
     const unsigned year = numbers[year_first ? 0 : 2];
     unsigned month = numbers[1];
@@ -49,7 +49,7 @@ static const char *from_numbers(struct fc_describer *describer, const char *text
     }
     const bool is_ambiguous = !year_first && !has_dots && day <= 12 && day != month;
     if (is_ambiguous || !fc_date_valid(year, month, day))
-        return NULL;
+        return nullptr;
     return fc_desc_printf(describer, "%04u-%02u-%02u", year, month, day);
 }
 
@@ -59,8 +59,8 @@ static const char *from_unix_time(struct fc_describer *describer, const char *te
 {
     char out[FC_DATE_TEXT_BYTES];
     if (digits_at(text) != len || (len != 10 && len != 13))
-        return NULL;
-    fc_time_text(strtoll(text, NULL, 10) / (len == 13 ? 1000 : 1), out);
+        return nullptr;
+    fc_time_text(strtoll(text, nullptr, 10) / (len == 13 ? 1000 : 1), out);
     return fc_desc_copy(describer, out, strlen(out));
 }
 
@@ -69,7 +69,7 @@ const char *fc_desc_iso_date(struct fc_describer *describer, const char *text)
     size_t len = text ? strnlen(text, DATE_BYTES) : 0;
     struct fc_date date;
     if (len < 4 || len == DATE_BYTES)
-        return NULL;
+        return nullptr;
     if (!fc_date_parse(fc_span(text, len), FC_DATE_ISO8601, &date)) {
         const char *other = from_numbers(describer, text);
         return other ? other : from_unix_time(describer, text, len);
@@ -102,7 +102,7 @@ const char *fc_desc_read_date(struct fc_describer *describer, const struct fc_de
                               enum fc_property property, bool latest)
 {
     struct fc_desc_objects objects = fc_desc_objects_of(describer, node, property);
-    const char *best = NULL;
+    const char *best = nullptr;
     for (uint32_t i = 0; i < objects.count; i++) {
         if (best && objects.items[i].synonym_rank != objects.items[i - 1].synonym_rank)
             break; /* the remaining properties are less preferred */
@@ -132,7 +132,7 @@ static struct fc_desc_period parse_period(struct fc_describer *describer, const 
     if (!separator && digits_at(text) == 4 && text[4] == '-')
         separator = text + 4;
     if (!separator || separator - text >= DATE_BYTES)
-        return (struct fc_desc_period){0};
+        return (struct fc_desc_period){};
     return (struct fc_desc_period){
         fc_desc_iso_date(describer, fc_desc_copy(describer, text, (size_t)(separator - text))),
         fc_desc_iso_date(describer, separator + separator_len)};
@@ -172,7 +172,7 @@ static void describe_periods(struct fc_describer *describer, struct fc_desc_peri
 {
     struct fc_desc_objects objects =
         fc_desc_objects_of(describer, describer->subject, FC_PROP_PERIOD);
-    struct fc_desc_list periods = {0};
+    struct fc_desc_list periods = {};
     for (uint32_t i = 0; i < objects.count; i++) {
         struct fc_desc_period period = period_of(describer, &objects.items[i]);
         if (period.start || period.end)
@@ -208,15 +208,15 @@ void fc_describe_dates(struct fc_describer *describer)
     /* A dataset's own start and end are the time that it covers; any other subject's are its
      * validity. */
     struct fc_desc_period direct_period = period_of_node(describer, describer->subject);
-    struct fc_desc_period valid = is_dataset ? (struct fc_desc_period){0} : direct_period;
+    struct fc_desc_period valid = is_dataset ? (struct fc_desc_period){} : direct_period;
     struct fc_desc_objects stated =
         fc_desc_objects_of(describer, describer->subject, FC_PROP_VALIDITY);
     if (stated.count > 0) {
         valid = period_of(describer, stated.items);
         /* For a single date, parse_period returns the same pointer twice. That date is the end. */
-        valid.start = valid.start == valid.end ? NULL : valid.start;
+        valid.start = valid.start == valid.end ? nullptr : valid.start;
     }
-    describe_periods(describer, is_dataset ? direct_period : (struct fc_desc_period){0});
+    describe_periods(describer, is_dataset ? direct_period : (struct fc_desc_period){});
 
     about->issued = fc_desc_read_date(describer, describer->subject, FC_PROP_ISSUED, false);
     if (!about->issued)

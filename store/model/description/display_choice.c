@@ -48,7 +48,7 @@ unsigned fc_desc_language_rank(const char *language, const char *reader, const c
 const struct fc_desc_text *fc_desc_text_for(struct fc_desc_texts texts, const char *reader,
                                             const char *own)
 {
-    const struct fc_desc_text *best = NULL;
+    const struct fc_desc_text *best = nullptr;
     unsigned best_rank = UINT_MAX;
     for (uint32_t i = 0; i < texts.count; i++) {
         unsigned rank = fc_desc_language_rank(texts.items[i].language, reader, own);
@@ -71,8 +71,8 @@ const char *fc_desc_value_name(const struct fc_desc_value *value, const char *re
 
 const char *fc_desc_data_theme(const struct fc_desc_value *theme)
 {
-    const char *code = theme->iri ? fc_theme_find(fc_span_str(fc_iri_local(theme->iri))) : NULL;
-    const struct fc_desc_text *label = fc_desc_text_for(theme->labels, "en", NULL);
+    const char *code = theme->iri ? fc_theme_find(fc_span_str(fc_iri_local(theme->iri))) : nullptr;
+    const struct fc_desc_text *label = fc_desc_text_for(theme->labels, "en", nullptr);
     if (!code && label)
         code = fc_theme_find(fc_span_str(label->text));
     return code;
@@ -94,5 +94,5 @@ const char *fc_desc_distribution_url(const struct fc_desc_distribution *distribu
     if (distribution->access_urls.count > 0)
         return distribution->access_urls.items[0];
     bool web = iri && fc_url_is_web(fc_span_str(iri));
-    return web ? iri : NULL;
+    return web ? iri : nullptr;
 }

@@ -57,7 +57,7 @@ static int compare_languages(const void *a, const void *b)
 /* Adds the first text in each language. */
 static void add_texts(struct facts *facts, enum fc_document_field field, struct fc_desc_texts texts)
 {
-    struct fc_desc_list tagged = {0};
+    struct fc_desc_list tagged = {};
     for (uint32_t i = 0; i < texts.count; i++)
         if (texts.items[i].language)
             fc_desc_append(facts->describer, &tagged, &texts.items[i], sizeof texts.items[i]);
@@ -85,7 +85,7 @@ static const char *fact_text_of(const struct fc_describer *describer, enum fc_do
         return strlen(first) == 2 && fc_country_find(fc_span_str(first)) ? first : label;
     }
     if (field == FC_FACT_LANGUAGES)
-        return fc_language_ok(local_name(label)) ? local_name(label) : NULL;
+        return fc_language_ok(local_name(label)) ? local_name(label) : nullptr;
     /* In these fields, the last segment of an unknown IRI stands in for the code. */
     bool coded = field == FC_FACT_ACCESS || field == FC_FACT_FORMATS || field == FC_FACT_FREQUENCY;
     return coded ? local_name(label) : label;
@@ -94,7 +94,7 @@ static const char *fact_text_of(const struct fc_describer *describer, enum fc_do
 static void add_values(struct facts *facts, enum fc_document_field field,
                        struct fc_desc_values values)
 {
-    struct fc_desc_list names = {0};
+    struct fc_desc_list names = {};
     for (uint32_t i = 0; i < values.count; i++)
         fc_desc_add_string(facts->describer, &names,
                            fact_text_of(facts->describer, field, &values.items[i]));
@@ -123,13 +123,14 @@ static void add_date(struct facts *facts, enum fc_document_field field, const ch
 static void add_contact(struct facts *facts)
 {
     const struct fc_description *about = facts->describer->result;
-    struct fc_desc_agent merged = {0};
-    const char *name = NULL;
-    const char *web_iri = NULL;
+    struct fc_desc_agent merged = {};
+    const char *name = nullptr;
+    const char *web_iri = nullptr;
     /* Going backwards leaves each detail from the first contact that has it. */
     for (uint32_t i = about->contacts.count; i-- > 0;) {
         const struct fc_desc_agent *contact = &about->contacts.items[i];
-        const struct fc_desc_text *text = fc_desc_text_for(contact->names, NULL, about->language);
+        const struct fc_desc_text *text =
+            fc_desc_text_for(contact->names, nullptr, about->language);
         name = text && !strchr(text->text, '@') && !fc_iri_ok(text->text) ? text->text : name;
         if (contact->email)
             merged.email = contact->email;
@@ -147,7 +148,7 @@ static void add_contact(struct facts *facts)
 
 static void add_jurisdictions(struct facts *facts, struct fc_desc_jurisdictions all)
 {
-    struct fc_desc_list countries = {0};
+    struct fc_desc_list countries = {};
     for (uint32_t i = 0; i < all.count; i++)
         fc_desc_add_string(facts->describer, &countries, all.items[i].country);
     add_strings(facts, FC_FACT_JURISDICTIONS, fc_desc_dedup_strings(facts->describer, &countries));
@@ -192,11 +193,11 @@ static void add_json_fact(struct facts *facts, enum fc_document_field field, str
                           struct fc_days days)
 {
     struct fc_describer *describer = facts->describer;
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     describer->failed |= fc_json_write(json, &text) != FC_OK;
     const struct fc_document_fact fact = {
         .field = (int)field,
-        .text = describer->failed ? NULL : fc_desc_copy(describer, (char *)text.data, text.len),
+        .text = describer->failed ? nullptr : fc_desc_copy(describer, (char *)text.data, text.len),
         .days = days};
     if (fact.text)
         fc_desc_append(describer, &facts->list, &fact, sizeof fact);
@@ -209,7 +210,7 @@ static void add_machine(struct facts *facts, const struct fc_description *about)
     if (!fc_machine_is_described(about))
         return;
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_machine_json(json, about, true);
     fc_json_end(json);
     add_json_fact(facts, FC_FIELD_MACHINE, json, FC_ALL_DAYS);
@@ -226,7 +227,7 @@ static void add_monthly(struct facts *facts, const struct fc_price_period *perio
     if (!monthly.is_known)
         return;
     struct fc_json *json = fc_json_create();
-    fc_monthly_json(json, NULL, &monthly);
+    fc_monthly_json(json, nullptr, &monthly);
     add_json_fact(facts, FC_FIELD_MONTHLY, json, period->days);
 }
 
@@ -278,7 +279,7 @@ static void add_table_facts(struct facts *facts, const struct fc_description *ab
 /* Adds the themes under the names that they have in facets. */
 static void add_themes(struct facts *facts, const struct fc_document *document)
 {
-    struct fc_desc_list names = {0};
+    struct fc_desc_list names = {};
     for (uint32_t i = 0; i < document->theme_count; i++) {
         const char *theme = local_name(document->themes[i]);
         const char *code = fc_theme_find(fc_span_str(theme));

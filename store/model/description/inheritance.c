@@ -94,7 +94,7 @@ enum fc_err fc_inheritance_pack(const struct fc_document *service, struct fc_buf
         return FC_E_MISSING;
     const struct fc_stmt_node *credential = service->about.credential;
     struct fc_stmt_node root = *service->about.node;
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     enum fc_err err = FC_E_NOMEM;
     if (!credential || add_credential(&arena, credential, &root))
         err = fc_graft_pack(&service->statements, &root, passes_on, out);

@@ -22,11 +22,11 @@ bool fc_is_list_key(const char *iri)
 
 bool fc_list_entry_read(struct fc_span content, struct fc_list_entry *out)
 {
-    struct fc_json_value *value = NULL;
+    struct fc_json_value *value = nullptr;
     uint64_t days = 0;
-    *out = (struct fc_list_entry){0};
+    *out = (struct fc_list_entry){};
     if (content.len == 0 || content.len > CONTENT_BYTES_MAX ||
-        fc_json_parse(content, &value, NULL) != FC_OK)
+        fc_json_parse(content, &value, nullptr) != FC_OK)
         return false;
     const char *url = fc_json_get_text(value, "url"), *checked = fc_json_get_text(value, "checked");
     const bool is_valid = url && fc_url_is_web(fc_span_str(url)) && strlen(url) < sizeof out->url &&
@@ -56,7 +56,7 @@ void fc_list_entry_members(struct fc_json *json, const char *key, const struct f
 void fc_list_entry_write(const char *key, const struct fc_list_entry *entry, struct fc_buf *out)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_list_entry_members(json, key, entry);
     fc_json_end(json);
     out->failed |= fc_json_write(json, out) != FC_OK;

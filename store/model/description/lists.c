@@ -35,7 +35,7 @@ char *fc_desc_printf(struct fc_describer *describer, const char *format, ...)
         describer->budget -= len / BYTES_PER_COST;
         return fc_desc_copy(describer, short_text, (size_t)len);
     }
-    char *text = len < 0 ? NULL : fc_desc_alloc(describer, (size_t)len + 1);
+    char *text = len < 0 ? nullptr : fc_desc_alloc(describer, (size_t)len + 1);
     if (text) {
         describer->budget -= len / BYTES_PER_COST;
         va_start(args, format);
@@ -96,7 +96,7 @@ static bool *find_repeats(struct fc_describer *describer, struct comparison *com
     uint32_t *order = fc_desc_alloc(describer, count * sizeof *order);
     bool *repeats = fc_desc_alloc(describer, count * sizeof *repeats);
     if (!order || !repeats)
-        return NULL;
+        return nullptr;
     for (uint32_t i = 0; i < count; i++)
         order[i] = i;
     qsort_r(order, count, sizeof *order, compare_positions, comparison);
@@ -112,7 +112,7 @@ static void remove_repeats(struct fc_describer *describer, struct fc_desc_list *
     char *items = list->items;
     struct comparison comparison = {items, bytes, compare};
     const bool *repeats =
-        list->count > SHORT_LIST ? find_repeats(describer, &comparison, list->count) : NULL;
+        list->count > SHORT_LIST ? find_repeats(describer, &comparison, list->count) : nullptr;
     if (describer->failed)
         return;
     /* Move the items to keep to the front. For a long list, `repeats` tells which to drop. For a
@@ -193,7 +193,7 @@ const char *fc_desc_join(struct fc_describer *describer, struct fc_desc_strings 
 {
     size_t bytes = 1;
     if (strings.count < 2)
-        return strings.count > 0 ? strings.items[0] : NULL;
+        return strings.count > 0 ? strings.items[0] : nullptr;
     for (uint32_t i = 0; i < strings.count; i++)
         bytes += strlen(strings.items[i]) + strlen(separator);
     char *text = fc_desc_alloc(describer, bytes);

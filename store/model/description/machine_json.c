@@ -27,7 +27,7 @@ static void put_flavours(struct fc_json *json, const struct fc_description *abou
     for (uint32_t i = 0; i < about->flavour_count && i < most; i++) {
         const struct fc_span name =
             fc_span_str(about->flavours[i].name ? about->flavours[i].name : "");
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         if (name.len > 0)
             fc_json_span(json, "name", fc_span(name.data, fc_utf8_fit(name, NAME_BYTES)));
         put_values(json, &about->flavours[i].values);
@@ -48,7 +48,7 @@ static void put_sites(struct fc_json *json, const struct fc_description *about, 
     fc_json_array(json, "sites");
     for (uint32_t i = 0; i < about->site_count && i < most; i++) {
         const struct fc_desc_site *site = &about->sites[i];
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         if (site->country)
             fc_json_text(json, "country", site->country);
         if (site->town)

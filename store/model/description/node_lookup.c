@@ -12,7 +12,7 @@ struct fc_desc_objects fc_desc_objects_of(struct fc_describer *describer,
                                           enum fc_property property)
 {
     if (!fc_desc_has(node, property))
-        return (struct fc_desc_objects){0};
+        return (struct fc_desc_objects){};
     struct fc_desc_object *items = node->objects.items;
     size_t first = fc_lower_bound(i, node->objects.count, items[i].property < property);
     size_t end = first;
@@ -41,16 +41,17 @@ struct fc_desc_objects fc_desc_preferred_objects(struct fc_describer *describer,
 struct fc_desc_node *fc_desc_node_of(struct fc_describer *describer, struct fc_desc_object *object)
 {
     if (object->node)
-        return object->node->source->properties ? object->node : NULL;
+        return object->node->source->properties ? object->node : nullptr;
     /* Only a text with a colon can be an IRI or a blank node's label. */
     if (object->len == 0 || object->names_no_node)
-        return NULL;
-    const struct fc_stmt_node *found =
-        strchr(object->text, ':') ? fc_statements_find(describer->statements, object->text) : NULL;
+        return nullptr;
+    const struct fc_stmt_node *found = strchr(object->text, ':')
+                                           ? fc_statements_find(describer->statements, object->text)
+                                           : nullptr;
     if (found && found->properties)
         return &describer->nodes[found->number];
     object->names_no_node = true;
-    return NULL;
+    return nullptr;
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the hops */
@@ -93,7 +94,7 @@ void fc_desc_search_resources(struct fc_describer *describer, const struct fc_de
         const uint32_t issuer = fc_stmt_issuer_bit(describer->statements->subjects[i].credential);
         if ((node->class == FC_CLASS_RESOURCE || node->class == FC_CLASS_ACCESS_POINT) &&
             issuer ==
-                fc_stmt_issuer_bit(describer->credential ? describer->credential->source : NULL))
+                fc_stmt_issuer_bit(describer->credential ? describer->credential->source : nullptr))
             search_from(describer, node, search, 1);
     }
 }

@@ -14,7 +14,7 @@
 #include "store/util/quick_hash.h"
 #include "store/util/text/iso639.h"
 
-_Static_assert(FC_PROP_COUNT <= UINT8_MAX, "an object has one byte for its property");
+static_assert(FC_PROP_COUNT <= UINT8_MAX, "an object has one byte for its property");
 
 /* The work budget (describer.h) is the base, plus the factor times the cost of reading every object
  * once. */
@@ -89,7 +89,7 @@ static int compare_objects(const void *a, const void *b, void *ctx)
     if (order != 0)
         return order;
     if (!left->node || !right->node)
-        return (left->node != NULL) - (right->node != NULL); /* literals first */
+        return (left->node != nullptr) - (right->node != nullptr); /* literals first */
 
     uint64_t first = fingerprint(ctx, left->node->source, FC_DESC_FINGERPRINT_LEVELS - 1);
     uint64_t second = fingerprint(ctx, right->node->source, FC_DESC_FINGERPRINT_LEVELS - 1);
@@ -160,7 +160,7 @@ static bool is_language_map(const struct fc_stmt_node *node)
 static const struct fc_stmt_value *wrapped_values(const struct fc_stmt_node *node)
 {
     if (node->id || node->type_count != 1 || strcmp(node->types[0].local, "Property") != 0)
-        return NULL;
+        return nullptr;
     const struct fc_stmt_value *values = fc_stmt_values_named(node, "value");
     return values ? values : fc_stmt_values_named(node, "hasValue");
 }
@@ -190,7 +190,7 @@ static void add_objects(struct mapping *mapping, const struct fc_stmt_value *val
 {
     for (; value; value = value->next) {
         struct fc_desc_node *node =
-            value->kind == FC_STMT_NODE ? &mapping->describer->nodes[value->node->number] : NULL;
+            value->kind == FC_STMT_NODE ? &mapping->describer->nodes[value->node->number] : nullptr;
         /* A map or wrapper is flattened only at the first reference to it, and not within another.
          * `inlined_at` remembers that reference, so that the second pass decides as the first
          * did. */
@@ -215,8 +215,8 @@ static void add_objects(struct mapping *mapping, const struct fc_stmt_value *val
             struct fc_desc_object *object = &mapping->node->objects.items[mapping->count++];
             if (ordered)
                 mapping->position++;
-            *object = (struct fc_desc_object){.text = node ? NULL : text,
-                                              .language = node ? NULL : tag,
+            *object = (struct fc_desc_object){.text = node ? nullptr : text,
+                                              .language = node ? nullptr : tag,
                                               .node = node,
                                               .name = mapping->name,
                                               .position = ordered ? mapping->position : 0,
@@ -254,10 +254,10 @@ static void map_properties(struct fc_describer *describer, struct fc_desc_node *
         if (p->values->text && !p->values->next)
             mapping.count++;
         else
-            add_objects(&mapping, p->values, NULL, false);
+            add_objects(&mapping, p->values, nullptr, false);
     node->objects.items =
         mapping.count ? fc_desc_alloc(describer, mapping.count * sizeof *node->objects.items)
-                      : NULL;
+                      : nullptr;
     if (!node->objects.items)
         return;
 
@@ -273,7 +273,7 @@ static void map_properties(struct fc_describer *describer, struct fc_desc_node *
         if (mapping.meaning.misspelt)
             warn_misspelt(describer, p->name.iri, mapping.meaning.property);
         const bool is_plain_json = !p->name.iri; /* its arrays are ordered */
-        add_objects(&mapping, p->values, NULL, is_plain_json);
+        add_objects(&mapping, p->values, nullptr, is_plain_json);
     }
     node->objects.count = mapping.count;
     sort_objects(describer, node->objects);
@@ -334,12 +334,12 @@ void fc_desc_remap_nodes(struct fc_describer *describer)
 {
     const struct fc_stmt_node *main = describer->subject->source;
     const struct fc_stmt_node *credential =
-        describer->credential ? describer->credential->source : NULL;
+        describer->credential ? describer->credential->source : nullptr;
     describer->warnings.count = 0; /* mapping will give the same warnings again */
     fc_desc_map_nodes(describer);
-    describer->subject = describer->failed ? NULL : &describer->nodes[main->number];
+    describer->subject = describer->failed ? nullptr : &describer->nodes[main->number];
     describer->credential =
-        describer->failed || !credential ? NULL : &describer->nodes[credential->number];
+        describer->failed || !credential ? nullptr : &describer->nodes[credential->number];
 }
 
 /* Appends the objects of `from` to `list`, which will become the objects of `to`. The originals are
@@ -382,7 +382,7 @@ void fc_desc_merge_sections(struct fc_describer *describer, struct fc_desc_node 
 {
     const unsigned levels = describer->dialect ? 2 : 1; /* ENVITED-X has sections within sections */
     struct fc_desc_objects sections = fc_desc_objects_of(describer, node, FC_PROP_SECTION);
-    struct fc_desc_list list = {0};
+    struct fc_desc_list list = {};
     if (sections.count == 0)
         return;
     describer->visit_mark++;
@@ -395,7 +395,7 @@ void fc_desc_merge_sections(struct fc_describer *describer, struct fc_desc_node 
 void fc_desc_absorb_nodes(struct fc_describer *describer, struct fc_desc_node *node,
                           struct fc_desc_node *const *others, uint32_t count)
 {
-    struct fc_desc_list list = {0};
+    struct fc_desc_list list = {};
     describer->visit_mark++;
     for (uint32_t i = 0; i < count; i++) {
         if (others[i] == node || others[i]->visit_mark == describer->visit_mark)

@@ -4,13 +4,13 @@
 
 static const struct fc_stmt_node *node_of(const struct fc_stmt_value *value)
 {
-    return value ? value->node : NULL;
+    return value ? value->node : nullptr;
 }
 
 static const char *text_named(const struct fc_stmt_node *node, const char *name)
 {
     const struct fc_stmt_value *value = fc_stmt_values_named(node, name);
-    return value ? value->text : NULL;
+    return value ? value->text : nullptr;
 }
 
 /* Returns the values of a member that the indexer has added, in either of its two places. */
@@ -38,7 +38,7 @@ const struct fc_code *fc_ocean_lifecycle(const struct fc_stmt_node *asset)
     for (size_t i = 0; i < sizeof states / sizeof states[0]; i++)
         if (has_state(asset, "nft", states[i][0]))
             return fc_code_find(FC_CODES_LIFECYCLE, fc_span_str(states[i][1]));
-    return NULL;
+    return nullptr;
 }
 
 /* A price names its token only by address. A marketplace may add the symbol of one token. */
@@ -76,7 +76,7 @@ static bool spend_budget_on(struct fc_describer *describer, const struct fc_stmt
 struct fc_desc_list fc_ocean_service_prices(struct fc_describer *describer)
 {
     const struct base_token base = base_token_of(describer->subject->source);
-    struct fc_desc_list charges = {0};
+    struct fc_desc_list charges = {};
     for (const struct fc_stmt_value *service = indexed_values(describer->subject->source, "stats");
          service && spend_budget_on(describer, service->node); service = service->next) {
         for (const struct fc_stmt_value *price = fc_stmt_values_named(service->node, "prices");

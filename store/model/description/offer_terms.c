@@ -73,7 +73,7 @@ const char *fc_jurisdiction_role_name(enum fc_jurisdiction_role role)
 
 const char *fc_unread_fact_name(enum fc_unread_fact fact)
 {
-    static const char *const names[] = {NULL, FC_UNREAD_FACT_TABLE(NAME)};
+    static const char *const names[] = {nullptr, FC_UNREAD_FACT_TABLE(NAME)};
     return names[fact];
 }
 
@@ -85,6 +85,6 @@ const char *fc_exit_term_name(enum fc_exit_term term)
 
 const char *fc_constraint_logic_name(enum fc_constraint_logic logic)
 {
-    static const char *const names[] = {NULL, "and", "or", "xone"};
+    static const char *const names[] = {nullptr, "and", "or", "xone"};
     return names[logic];
 }

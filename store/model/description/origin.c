@@ -240,7 +240,7 @@ void fc_provenance_pack_sources(struct fc_buf *out, struct fc_span key,
 static const char *unpack_text(struct fc_unpack *in, struct fc_arena *arena)
 {
     const struct fc_span text = fc_unpack_bin(in, UINT32_MAX);
-    return text.len > 0 ? fc_arena_copy(arena, text) : NULL;
+    return text.len > 0 ? fc_arena_copy(arena, text) : nullptr;
 }
 
 /* Returns false at the end of the input. */
@@ -321,7 +321,7 @@ void fc_provenance_describe(struct fc_document *document, struct fc_span packed)
                          marks = fc_unpack_bin(&in, sizeof signer.items),
                          list_entry = fc_unpack_bin(&in, packed.len);
     struct fc_provenance *provenance =
-        in.err == FC_OK ? fc_arena_alloc(&document->arena, sizeof *provenance) : NULL;
+        in.err == FC_OK ? fc_arena_alloc(&document->arena, sizeof *provenance) : nullptr;
     if (!provenance)
         return;
     fc_origin_marks_of_offer(document, &offer);
@@ -329,7 +329,7 @@ void fc_provenance_describe(struct fc_document *document, struct fc_span packed)
     if (marks.len > 0)
         memcpy(signer.items, marks.data, marks.len);
     provenance->origin = fc_offer_origin(&offer, &signer);
-    provenance->signer = name.len > 0 ? fc_arena_copy(&document->arena, name) : NULL;
+    provenance->signer = name.len > 0 ? fc_arena_copy(&document->arena, name) : nullptr;
     if (provenance->signer)
         rename_providers(document, &signer, provenance->signer);
     (void)fc_list_entry_read(list_entry, &provenance->list);
@@ -341,7 +341,7 @@ void fc_list_json(struct fc_json *json, const char *key, const struct fc_list_en
                   enum fc_list_state state)
 {
     fc_json_object(json, key);
-    fc_json_text(json, "url", list->url[0] ? list->url : NULL);
+    fc_json_text(json, "url", list->url[0] ? list->url : nullptr);
     fc_json_time(json, "checked", list->check.checked_ms);
     fc_json_bool(json, "imported", list->check.is_import);
     fc_json_bool(json, "stale", state == FC_LIST_STALE);

@@ -26,9 +26,9 @@ static bool read_rates(const struct fc_json_value *table, struct fc_rates *out)
 
 bool fc_rates_entry_read(struct fc_span content, struct fc_list_entry *list, struct fc_rates *rates)
 {
-    struct fc_json_value *value = NULL;
-    *rates = (struct fc_rates){0};
-    if (!fc_list_entry_read(content, list) || fc_json_parse(content, &value, NULL) != FC_OK)
+    struct fc_json_value *value = nullptr;
+    *rates = (struct fc_rates){};
+    if (!fc_list_entry_read(content, list) || fc_json_parse(content, &value, nullptr) != FC_OK)
         return false;
     const bool is_valid = read_rates(fc_json_get(value, "rates"), rates);
     const char *sender = fc_json_get_text(value, "sender");
@@ -42,7 +42,7 @@ void fc_rates_entry_write(const struct fc_list_entry *list, const struct fc_rate
                           struct fc_buf *out)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_list_entry_members(json, FC_RATES_KEY, list);
     if (rates->sender[0])
         fc_json_text(json, "sender", rates->sender);

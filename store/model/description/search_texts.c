@@ -41,7 +41,7 @@ static void emit_strings(struct sink *sink, enum fc_document_tier tier,
     for (uint32_t i = 0; i < strings.count; i++) {
         const char *text = strings.items[i];
         bool is_url = fc_url_is_web(fc_span_str(text));
-        emit(sink, tier, is_url ? fc_iri_local(text) : text, NULL);
+        emit(sink, tier, is_url ? fc_iri_local(text) : text, nullptr);
     }
 }
 
@@ -53,7 +53,7 @@ static void emit_values(struct sink *sink, enum fc_document_tier tier, struct fc
         const struct fc_desc_value *value = &values.items[i];
         emit_texts(sink, tier, value->labels);
         if (value->iri && tier == FC_TIER_KEYWORD)
-            emit(sink, tier, fc_iri_local(value->iri), NULL);
+            emit(sink, tier, fc_iri_local(value->iri), nullptr);
     }
 }
 
@@ -63,9 +63,9 @@ static void emit_legislation(struct sink *sink, struct fc_desc_values values)
 {
     for (uint32_t i = 0; i < values.count; i++) {
         const struct fc_desc_value *value = &values.items[i];
-        emit(sink, FC_TIER_DETAIL, value->iri, NULL);
+        emit(sink, FC_TIER_DETAIL, value->iri, nullptr);
         if (value->code && !(value->iri && strstr(value->iri, value->code->code)))
-            emit(sink, FC_TIER_DETAIL, value->code->code, NULL);
+            emit(sink, FC_TIER_DETAIL, value->code->code, nullptr);
     }
 }
 
@@ -73,7 +73,7 @@ static void emit_agent(struct sink *sink, const struct fc_desc_agent *agent)
 {
     emit_texts(sink, FC_TIER_PROVIDER, agent->names);
     emit_texts(sink, FC_TIER_PROVIDER, agent->aliases);
-    emit(sink, FC_TIER_PROVIDER, agent->iri, NULL);
+    emit(sink, FC_TIER_PROVIDER, agent->iri, nullptr);
 }
 
 static void emit_agents(struct sink *sink, const struct fc_description *about)
@@ -94,7 +94,7 @@ static void emit_agents(struct sink *sink, const struct fc_description *about)
 static void emit_prose(struct sink *sink, const char *text)
 {
     if (text && !fc_iri_ok(text))
-        emit(sink, FC_TIER_DETAIL, text, NULL);
+        emit(sink, FC_TIER_DETAIL, text, nullptr);
 }
 
 static void emit_offer_terms(struct sink *sink, const struct fc_description *about)

@@ -2,7 +2,6 @@
 #ifndef FC_STORE_MODEL_DESCRIPTION_SERVICE_STATUS_H
 #define FC_STORE_MODEL_DESCRIPTION_SERVICE_STATUS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* The values are stored in the search index, and sent over the control socket. */

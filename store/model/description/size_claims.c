@@ -88,7 +88,7 @@ static void list_claims(const struct fc_description *about, struct fc_span servi
     add_claims(claims, SITE, about->site_codes);
     add_claims(claims, SITE, about->hosting_only);
     if (about->hosting_only.count == 0)
-        add_claim(claims, SITE, NULL);
+        add_claim(claims, SITE, nullptr);
     for (uint32_t i = 0; i < about->jurisdictions.count; i++) {
         const struct fc_desc_jurisdiction *each = &about->jurisdictions.items[i];
         add_claim(claims, LAW, each->country);
@@ -98,7 +98,7 @@ static void list_claims(const struct fc_description *about, struct fc_span servi
     }
     add_claims(claims, LAW, about->jurisdiction_only);
     if (about->jurisdiction_only.count == 0)
-        add_claim(claims, LAW, NULL);
+        add_claim(claims, LAW, nullptr);
     for (uint32_t i = 0; i < about->not_understood.count; i++) {
         const struct fc_desc_unread *unread = &about->not_understood.items[i];
         if (unread->fact == FC_UNREAD_HOSTING || unread->fact == FC_UNREAD_JURISDICTION)
@@ -108,7 +108,8 @@ static void list_claims(const struct fc_description *about, struct fc_span servi
 
 static const struct fc_code *broader_category(const struct fc_code *category)
 {
-    return category->family ? fc_code_find(FC_CODES_CATEGORY, fc_span_str(category->family)) : NULL;
+    return category->family ? fc_code_find(FC_CODES_CATEGORY, fc_span_str(category->family))
+                            : nullptr;
 }
 
 static void list_categories(const struct fc_description *about, struct fc_buf *claims)
@@ -123,10 +124,10 @@ static void list_categories(const struct fc_description *about, struct fc_buf *c
 
 void fc_service_claims(const struct fc_description *service, struct fc_buf *claims)
 {
-    list_claims(service, (struct fc_span){0}, claims);
+    list_claims(service, (struct fc_span){}, claims);
     list_categories(service, claims);
     if (service->categories.count == 0)
-        add_claim(claims, CATEGORY, NULL);
+        add_claim(claims, CATEGORY, nullptr);
     claims->len =
         sizeof(struct claim) * fc_sort_unique(claims->data, claims->len / sizeof(struct claim),
                                               sizeof(struct claim), compare_claims);
@@ -136,12 +137,12 @@ void fc_service_claims(const struct fc_description *service, struct fc_buf *clai
  * the service has no category, every category is related. */
 static bool is_related(struct fc_span claims, const struct fc_code *category)
 {
-    if (has_claim(claims, claim_of(CATEGORY, NULL)) ||
+    if (has_claim(claims, claim_of(CATEGORY, nullptr)) ||
         has_claim(claims, claim_of(BROADER_CATEGORY, category->code)))
         return true;
     while (category && !has_claim(claims, claim_of(CATEGORY, category->code)))
         category = broader_category(category);
-    return category != NULL;
+    return category != nullptr;
 }
 
 enum fc_err fc_size_addition(struct fc_span claims, const struct fc_description *size,
@@ -152,13 +153,13 @@ enum fc_err fc_size_addition(struct fc_span claims, const struct fc_description 
                                                  [SITE] = "a site's country",
                                                  [LAW] = "a country's law",
                                                  [LEFTOVER] = "text that is not understood"};
-    struct fc_buf size_claims = {0};
+    struct fc_buf size_claims = {};
     list_claims(size, claims, &size_claims);
     /* If the list of leftovers is full, or some links were not followed, the size may state things
      * that are not among its claims. That counts as an addition. */
     const bool is_fully_read =
         size->not_understood.count < FC_UNREAD_LISTED_MAX && !size->links_cut;
-    *addition = is_fully_read ? NULL : addition_texts[LEFTOVER];
+    *addition = is_fully_read ? nullptr : addition_texts[LEFTOVER];
     for (size_t at = 0; !*addition && at < size_claims.len; at += sizeof(struct claim)) {
         struct claim claim;
         memcpy(&claim, size_claims.data + at, sizeof claim);

@@ -16,7 +16,7 @@ static const struct fc_code *find_status(struct fc_describer *describer, enum fc
     const char *text = fc_desc_scalar(describer, object);
     object->is_used = false; /* leave the text to the full-text search too */
     if (!text)
-        return NULL;
+        return nullptr;
     const struct fc_code *found = fc_desc_cache_code(describer->cache, list, fc_span_str(text));
     if (found || !fc_iri_ok(text))
         return found;
@@ -31,7 +31,7 @@ const struct fc_code *fc_desc_lifecycle(struct fc_describer *describer,
     if (describer->dialect == &fc_vocabulary_ocean && node && node == describer->subject)
         return fc_ocean_lifecycle(node->source);
     struct fc_desc_objects objects = fc_desc_preferred_objects(describer, node, FC_PROP_LIFECYCLE);
-    const struct fc_code *found = NULL;
+    const struct fc_code *found = nullptr;
     for (uint32_t i = 0; !found && i < objects.count; i++)
         found = find_status(describer, FC_CODES_LIFECYCLE, &objects.items[i]);
     return found;
@@ -47,19 +47,19 @@ static const struct fc_code *read_status(struct fc_describer *describer,
                                          struct fc_desc_object *object)
 {
     if (object->text && object->len == 0)
-        return NULL;
+        return nullptr;
     if (object->property == FC_PROP_SELLABLE) {
         const enum fc_desc_flag flag = fc_desc_flag(fc_desc_scalar(describer, object));
         if (flag == FC_DESC_UNKNOWN)
             return status_named("unknown");
-        return flag == FC_DESC_NO ? status_named("unavailable") : NULL;
+        return flag == FC_DESC_NO ? status_named("unavailable") : nullptr;
     }
     const struct fc_code *status = find_status(describer, FC_CODES_LIFECYCLE, object);
     if (!status)
         status = find_status(describer, FC_CODES_STATUS, object);
     if (!status)
         return status_named("unknown");
-    return strcmp(status->code, "current") == 0 ? NULL : status;
+    return strcmp(status->code, "current") == 0 ? nullptr : status;
 }
 
 const struct fc_code *fc_desc_status(struct fc_describer *describer,

@@ -80,7 +80,7 @@ static void choose_by_rank(struct fc_describer *describer, const struct fc_stmt_
         const struct fc_stmt_subject *subject = &candidates[i];
         struct fc_desc_node *node = &describer->nodes[subject->node->number];
         struct fc_desc_node *credential =
-            subject->credential ? &describer->nodes[subject->credential->number] : NULL;
+            subject->credential ? &describer->nodes[subject->credential->number] : nullptr;
         enum fc_term_class class = class_of(node, credential);
         unsigned rank = rank_of(describer, node, credential, class);
         if (rank < best) {
@@ -100,7 +100,7 @@ static void choose_by_rank(struct fc_describer *describer, const struct fc_stmt_
 
     describer->result->kind = classes[describer->class].kind;
     const bool is_credential =
-        describer->subject ? describer->credential != NULL : statements->credential_count > 0;
+        describer->subject ? describer->credential != nullptr : statements->credential_count > 0;
     /* A DID document, and a credential about nothing known, have kinds that no class gives. */
     if (statements->is_did_document)
         describer->result->kind = "did";
@@ -206,7 +206,7 @@ static void keep_to_one_issuer(struct fc_describer *describer)
             other_issuers |= issuers;
     }
 
-    struct fc_desc_list names = {0};
+    struct fc_desc_list names = {};
     for (uint32_t i = 0; i < statements->issuer_count; i++)
         if ((other_issuers & (1U << i)) && statements->issuers[i][0])
             fc_desc_add_string(describer, &names, statements->issuers[i]);
@@ -220,7 +220,7 @@ static void keep_to_one_issuer(struct fc_describer *describer)
 static const struct fc_stmt_node *node_named(const struct fc_stmt_node *node, const char *name)
 {
     const struct fc_stmt_value *value = fc_stmt_values_named(node, name);
-    return value && value->kind == FC_STMT_NODE && !value->next ? value->node : NULL;
+    return value && value->kind == FC_STMT_NODE && !value->next ? value->node : nullptr;
 }
 
 /* Returns the class of an Ocean Protocol asset, or FC_CLASS_UNKNOWN if the node is not one. */
@@ -348,12 +348,12 @@ void fc_describe_subject(struct fc_describer *describer)
     if (describer->subject && strcmp(describer->result->kind, "other") == 0 &&
         statements->written_subject_count > statements->subject_count)
         choose_subject(describer, statements->written_subjects, statements->written_subject_count);
-    describer->result->node = describer->subject ? describer->subject->source : NULL;
-    describer->result->credential = describer->credential ? describer->credential->source : NULL;
+    describer->result->node = describer->subject ? describer->subject->source : nullptr;
+    describer->result->credential = describer->credential ? describer->credential->source : nullptr;
 }
 
 bool fc_document_is_offer(struct fc_span kind)
 {
-    static const char *const offers[] = {"service", "data service", "dataset", "resource", NULL};
+    static const char *const offers[] = {"service", "data service", "dataset", "resource", nullptr};
     return fc_span_is_one_of(kind, offers);
 }

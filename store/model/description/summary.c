@@ -22,8 +22,8 @@ static char *field_text(struct fc_describer *describer, const char *text)
 static const char *text_in_own_language(const struct fc_describer *describer,
                                         struct fc_desc_texts texts)
 {
-    const struct fc_desc_text *text = fc_desc_text_for(texts, NULL, describer->result->language);
-    return text ? text->text : NULL;
+    const struct fc_desc_text *text = fc_desc_text_for(texts, nullptr, describer->result->language);
+    return text ? text->text : nullptr;
 }
 
 const char *fc_summary_label(const struct fc_describer *describer,
@@ -56,8 +56,8 @@ static char **finish_list(struct fc_describer *describer, struct fc_desc_list *l
 static void fill_lists(struct fc_describer *describer, struct fc_document *out)
 {
     const struct fc_description *about = describer->result;
-    struct fc_desc_list themes = {0};
-    struct fc_desc_list labels = {0};
+    struct fc_desc_list themes = {};
+    struct fc_desc_list labels = {};
     for (uint32_t i = 0; i < about->themes.count; i++)
         add_list_item(describer, &themes, fc_summary_label(describer, &about->themes.items[i]));
     for (uint32_t i = 0; i < about->hvd_categories.count; i++)
@@ -76,7 +76,7 @@ static const char *license_of(struct fc_describer *describer)
     const struct fc_description *about = describer->result;
     struct fc_desc_values licenses =
         about->own_licenses.count > 0 ? about->own_licenses : about->licenses;
-    struct fc_desc_list names = {0};
+    struct fc_desc_list names = {};
     for (uint32_t i = 0; i < licenses.count; i++) {
         const struct fc_desc_value *license = &licenses.items[i];
         fc_desc_add_string(describer, &names,
@@ -106,20 +106,20 @@ static bool find_address(struct fc_describer *describer, struct fc_desc_node *no
 /* Any address at which the offer can be reached. */
 static const char *endpoint_of(struct fc_describer *describer)
 {
-    struct fc_desc_list list = {0};
+    struct fc_desc_list list = {};
     const struct fc_desc_search search = {.via = FC_PROPS(FC_PROP_SERVICE, FC_PROP_DISTRIBUTION),
                                           .read = find_address,
                                           .ctx = &list,
                                           .hops = 2};
     fc_desc_search(describer, describer->subject, &search);
-    return list.count > 0 ? *(const char **)list.items : NULL;
+    return list.count > 0 ? *(const char **)list.items : nullptr;
 }
 
 /* Returns the node's IRI, unless that is a data: URL with an enveloped credential. */
 static const char *iri_of(struct fc_describer *describer, struct fc_desc_node *node)
 {
     const char *iri = fc_desc_iri(describer, &(struct fc_desc_object){.node = node});
-    return iri && fc_jwt_in_data_url(iri).len == 0 ? iri : NULL;
+    return iri && fc_jwt_in_data_url(iri).len == 0 ? iri : nullptr;
 }
 
 /* Lists the distinct IRIs of the document's subjects, except those that are too long to be a
@@ -210,7 +210,7 @@ void fc_summary_fill_indexed(struct fc_describer *describer, struct fc_document 
 void fc_summary_fill_rest(struct fc_describer *describer, struct fc_document *out)
 {
     const struct fc_description *about = describer->result;
-    struct fc_desc_list keywords = {0};
+    struct fc_desc_list keywords = {};
     out->media_type = field_text(describer, describer->statements->media_type);
     out->proof = describer->statements->proof;
     fill_subjects(describer, out);
@@ -219,7 +219,7 @@ void fc_summary_fill_rest(struct fc_describer *describer, struct fc_document *ou
     out->description =
         fc_summary_truncate(describer, text_in_own_language(describer, about->descriptions),
                             FC_SUMMARY_DESCRIPTION_BYTES_MAX);
-    out->terms = field_text(describer, about->terms.count > 0 ? about->terms.items[0] : NULL);
+    out->terms = field_text(describer, about->terms.count > 0 ? about->terms.items[0] : nullptr);
     out->endpoint = field_text(describer, endpoint_of(describer));
     out->license = field_text(describer, license_of(describer));
     for (uint32_t i = 0; i < about->keywords.count; i++)

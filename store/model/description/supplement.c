@@ -44,7 +44,7 @@ bool fc_supplement_next(struct fc_span *rest, struct fc_linked_entry *out)
     out->statements = fc_unpack_bin(&in, rest->len);
     out->is_secondary = fields > FIELDS && fc_unpack_uint(&in, 1) == 1;
     out->is_service = fields > FIELDS + 1;
-    out->name = out->is_service ? fc_unpack_bin(&in, rest->len) : (struct fc_span){0};
+    out->name = out->is_service ? fc_unpack_bin(&in, rest->len) : (struct fc_span){};
     out->status = FC_SERVICE_ACTIVE;
     if (fields > FIELDS + 2)
         out->status = (enum fc_service_status)fc_unpack_uint(&in, FC_SERVICE_STATUSES - 1);

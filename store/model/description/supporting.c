@@ -12,7 +12,7 @@ static const char *type_among(const struct fc_stmt_node *node, const char *const
     for (uint32_t i = 0; node && i < node->type_count; i++)
         if (fc_is_one_of(node->types[i].local, names))
             return node->types[i].local;
-    return NULL;
+    return nullptr;
 }
 
 /* Whether the entry's subject is something that only makes sense within an offer, such as an
@@ -36,7 +36,7 @@ bool fc_desc_is_part_of_offer(const struct fc_describer *describer)
                                         "SubContractor",
                                         "DataTransfer",
                                         "Certification",
-                                        NULL};
+                                        nullptr};
     const char *id = describer->subject->source->id;
     if (type_among(describer->subject->source, types) ||
         type_among(describer->result->credential, types))
@@ -51,7 +51,7 @@ bool fc_desc_is_part_of_offer(const struct fc_describer *describer)
 
 static bool is_supporting(const struct fc_describer *describer)
 {
-    static const char *const kinds[] = {"credential", "compliance", NULL};
+    static const char *const kinds[] = {"credential", "compliance", nullptr};
     /* The classes before FC_CLASS_RESOURCE are services and datasets. */
     if (describer->class < FC_CLASS_RESOURCE || describer->class == FC_CLASS_PARTICIPANT)
         return false;
@@ -64,7 +64,7 @@ static bool has_evidence(const struct fc_describer *describer)
 {
     static const char *const types[] = {
         "LabelCredential", "ComplianceCredential",       "compliance", "BitstringStatusList",
-        "StatusList2021",  "ServiceOfferingLabelLevel1", NULL};
+        "StatusList2021",  "ServiceOfferingLabelLevel1", nullptr};
     const struct fc_statements *statements = describer->statements;
     /* The classes before FC_CLASS_COMPLIANCE are offers and participants. */
     if (statements->subject_count == 1 && describer->class < FC_CLASS_COMPLIANCE)
@@ -80,7 +80,7 @@ static bool has_evidence(const struct fc_describer *describer)
 
 static const char *address_text(struct fc_describer *describer)
 {
-    struct fc_desc_list parts = {0};
+    struct fc_desc_list parts = {};
     fc_desc_add_string(describer, &parts,
                        fc_desc_first_scalar(describer, describer->subject, FC_PROP_STREET));
     fc_desc_add_string(describer, &parts,
@@ -96,7 +96,7 @@ static const char *specific_type(const struct fc_stmt_node *node)
     for (uint32_t i = 0; node && i < node->type_count; i++)
         if (strncmp(node->types[i].local, "Verifiable", strlen("Verifiable")) != 0)
             return node->types[i].local;
-    return NULL;
+    return nullptr;
 }
 
 /* Makes a title from the class and the country, if any: "Data portability, DE" for
@@ -110,7 +110,7 @@ static const char *class_text(struct fc_describer *describer)
     const bool is_label = describer->class == FC_CLASS_COMPLIANCE; /* its subject may be an offer */
     /* A compliance credential is named after its own type, because the subject's type may be that
      * of the certified offer. */
-    const char *type = is_label ? specific_type(describer->result->credential) : NULL;
+    const char *type = is_label ? specific_type(describer->result->credential) : nullptr;
     if (!type)
         type = specific_type(describer->subject->source);
     if (!type)
@@ -120,7 +120,7 @@ static const char *class_text(struct fc_describer *describer)
     for (const char *at = type; at && *at && len < NAME_BYTES; at++) {
         const unsigned char c = (unsigned char)*at;
         if (!fc_ascii_letter(c) && !fc_ascii_digit(c))
-            return NULL;
+            return nullptr;
         const bool begins_word = at > type && isupper(c) && islower((unsigned char)at[-1]);
         if (begins_word)
             name[len++] = ' ';
@@ -130,7 +130,7 @@ static const char *class_text(struct fc_describer *describer)
 
     const char *country = describer->result->country;
     if (len == 0)
-        return NULL;
+        return nullptr;
     return fc_desc_printf(describer, "%.*s%s%s", (int)len, name, country ? ", " : "",
                           country ? country : "");
 }
@@ -153,9 +153,9 @@ void fc_describe_supporting(struct fc_describer *describer)
     if (!about->is_supporting || about->titles.count > 0)
         return;
     const char *text = substitute_title(describer);
-    struct fc_desc_text *title = text ? fc_desc_alloc(describer, sizeof *title) : NULL;
+    struct fc_desc_text *title = text ? fc_desc_alloc(describer, sizeof *title) : nullptr;
     if (title) {
-        *title = (struct fc_desc_text){text, NULL};
+        *title = (struct fc_desc_text){text, nullptr};
         about->titles = (struct fc_desc_texts){title, 1};
     }
 }

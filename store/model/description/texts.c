@@ -43,14 +43,14 @@ static const char *plain_text(struct fc_describer *describer, const char *text, 
 const char *fc_desc_text(struct fc_describer *describer, struct fc_desc_object *object)
 {
     if (!object->text)
-        return NULL;
+        return nullptr;
     if (!object->is_plain_text) {
         object->text = plain_text(describer, object->text, object->len);
         object->language = fc_desc_language_tag(describer, object->language);
         object->is_plain_text = true;
     }
     object->is_used = true;
-    return object->text[0] ? object->text : NULL;
+    return object->text[0] ? object->text : nullptr;
 }
 
 /* Normalises a language tag: "DEU" becomes "de", and "PT-br" becomes "pt-BR". Returns NULL for an
@@ -69,10 +69,10 @@ const char *fc_desc_language_tag(struct fc_describer *describer, const char *tag
         len++;
     }
     if (len < 2 || len > 3 || (tag[len] != '\0' && tag[len] != '-' && tag[len] != '_'))
-        return NULL;
+        return nullptr;
     const char *rest = tag + len;
     out[len] = '\0';
-    const char *alpha2 = len == 3 ? fc_iso639_alpha2(out) : NULL;
+    const char *alpha2 = len == 3 ? fc_iso639_alpha2(out) : nullptr;
     if (alpha2) {
         memcpy(out, alpha2, 2);
         len = 2;
@@ -91,25 +91,26 @@ const char *fc_desc_language_tag(struct fc_describer *describer, const char *tag
 
     out[len] = '\0';
     if (strcmp(out, "und") == 0)
-        return NULL;
+        return nullptr;
     return strcmp(out, tag) == 0 ? tag : fc_desc_copy(describer, out, len);
 }
 
 const char *fc_desc_id(const struct fc_desc_node *node)
 {
-    const char *id = node ? node->source->id : NULL;
-    return id && id[0] && !is_blank_label(id) ? id : NULL;
+    const char *id = node ? node->source->id : nullptr;
+    return id && id[0] && !is_blank_label(id) ? id : nullptr;
 }
 
 const char *fc_desc_iri(struct fc_describer *describer, struct fc_desc_object *object)
 {
     const char *text = object->node ? fc_desc_id(object->node) : fc_desc_text(describer, object);
-    const char *colon = text ? strchr(text, ':') : NULL;
+    const char *colon = text ? strchr(text, ':') : nullptr;
     if (!colon || !fc_iri_ok(text))
-        return NULL;
+        return nullptr;
     /* Anything but "scheme:/..." may be a compact IRI such as "ex:terms". */
-    const char *expanded =
-        colon[1] == '/' ? NULL : fc_statements_iri(describer->statements, describer->arena, text);
+    const char *expanded = colon[1] == '/'
+                               ? nullptr
+                               : fc_statements_iri(describer->statements, describer->arena, text);
     return expanded ? expanded : text;
 }
 
@@ -130,7 +131,7 @@ const char *fc_desc_first_scalar(struct fc_describer *describer, const struct fc
                                  enum fc_property property)
 {
     struct fc_desc_objects objects = fc_desc_objects_of(describer, node, property);
-    const char *text = NULL;
+    const char *text = nullptr;
     for (uint32_t i = 0; !text && i < objects.count; i++)
         text = fc_desc_scalar(describer, &objects.items[i]);
     return text;
@@ -163,7 +164,7 @@ void fc_desc_add_texts(struct fc_describer *describer, struct fc_desc_list *text
                          fc_desc_language_tag(
                              describer, fc_desc_first_scalar(describer, node, FC_PROP_LANGUAGE)));
         } else {
-            add_literals(describer, texts, (struct fc_desc_objects){&objects.items[i], 1}, NULL);
+            add_literals(describer, texts, (struct fc_desc_objects){&objects.items[i], 1}, nullptr);
         }
     }
 }
@@ -171,7 +172,7 @@ void fc_desc_add_texts(struct fc_describer *describer, struct fc_desc_list *text
 struct fc_desc_texts fc_desc_names(struct fc_describer *describer, const struct fc_desc_node *node)
 {
     static const enum fc_property properties[] = {FC_PROP_LEGAL_NAME, FC_PROP_TITLE, FC_PROP_LABEL};
-    struct fc_desc_list texts = {0};
+    struct fc_desc_list texts = {};
     for (size_t i = 0; texts.count == 0 && i < sizeof properties / sizeof properties[0]; i++)
         fc_desc_add_texts(describer, &texts,
                           fc_desc_preferred_objects(describer, node, properties[i]));
@@ -181,7 +182,7 @@ struct fc_desc_texts fc_desc_names(struct fc_describer *describer, const struct 
 struct fc_desc_texts fc_desc_descriptions(struct fc_describer *describer,
                                           const struct fc_desc_node *node)
 {
-    struct fc_desc_list texts = {0};
+    struct fc_desc_list texts = {};
     fc_desc_add_texts(describer, &texts,
                       fc_desc_preferred_objects(describer, node, FC_PROP_DESCRIPTION));
     return fc_desc_dedup_texts(describer, &texts);
@@ -213,7 +214,7 @@ static const char *address_of(struct fc_describer *describer, struct fc_desc_obj
         struct fc_desc_objects objects =
             fc_desc_preferred_objects(describer, object->node, *property);
         const char *found =
-            objects.count > 0 ? address_of(describer, objects.items, levels - 1) : NULL;
+            objects.count > 0 ? address_of(describer, objects.items, levels - 1) : nullptr;
         if (found)
             return found;
     }

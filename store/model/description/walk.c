@@ -26,9 +26,9 @@ static bool is_alternative(const struct fc_desc_node *link)
     static const char *const types[] = {
         "substitution", "substitutes",  "substitute",  "migration", "exclusivity",
         "excludes",     "incompatible", "alternative", "replaces",  "replacedBy",
-        "upgrade",      "downgrade",    "upSell",      "crossSell", NULL};
+        "upgrade",      "downgrade",    "upSell",      "crossSell", nullptr};
     const char *type =
-        link ? fc_stmt_text(fc_stmt_values_named(link->source, "relationshipType")) : NULL;
+        link ? fc_stmt_text(fc_stmt_values_named(link->source, "relationshipType")) : nullptr;
     return type && fc_ascii_is_one_of(fc_span_str(type), types);
 }
 
@@ -41,7 +41,7 @@ bool fc_desc_is_harmless(const struct fc_desc_object *object)
                                         "copyrightHolder",
                                         "acceptedIssuers",
                                         "ineligibleRegion",
-                                        NULL};
+                                        nullptr};
     if (object->property == FC_PROP_OTHER || object->property == FC_PROP_OWNER)
         return fc_is_one_of(object->name->local, names);
     if (object->property == FC_PROP_DEPENDENCY)
@@ -97,7 +97,7 @@ void fc_desc_walk(struct fc_describer *describer, fc_walk_visitor *visit, void *
     for (uint32_t i = 0; i < describer->statements->node_count; i++)
         describer->nodes[i].walked = 0;
     describer->subject->walked = UINT8_MAX;
-    walk_node(&walk, describer->subject, NULL, 1);
+    walk_node(&walk, describer->subject, nullptr, 1);
 
     /* Before 2024, a Gaia-X offering did not link to its resources, which hosting.c has found. */
     for (uint32_t i = 0; i < describer->statements->subject_count; i++) {
@@ -105,7 +105,7 @@ void fc_desc_walk(struct fc_describer *describer, fc_walk_visitor *visit, void *
             &describer->nodes[describer->statements->subjects[i].node->number];
         if (node->located && !(node->walked >> FC_WALK_OFFER & 1)) {
             node->walked |= 1U << FC_WALK_OFFER;
-            walk_node(&walk, node, NULL, 1);
+            walk_node(&walk, node, nullptr, 1);
         }
     }
 }

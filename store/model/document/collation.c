@@ -23,7 +23,7 @@ static void copy_primary_language(const char *tag, char out[4])
     /* Setting bit 0x20 turns an ASCII letter into lower case. */
     for (size_t i = 0; i < 3 && ((tag[i] | 0x20) >= 'a' && (tag[i] | 0x20) <= 'z'); i++)
         code[i] = (char)(tag[i] | 0x20);
-    const char *alpha2 = code[2] ? fc_iso639_alpha2(code) : NULL;
+    const char *alpha2 = code[2] ? fc_iso639_alpha2(code) : nullptr;
     if (alpha2)
         memcpy(out, alpha2, sizeof "xx");
     else
@@ -46,7 +46,7 @@ enum fc_err fc_collation_create(const char *language, struct fc_collation **out)
         return FC_OK;
     }
     fc_collation_destroy(collation);
-    *out = NULL;
+    *out = nullptr;
     return FC_E_NOMEM;
 }
 

@@ -1,7 +1,6 @@
 #include "store/model/document/contact.h"
 
 #include <ctype.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -19,7 +18,7 @@ static bool decode(const char *text, const char *scheme, char out[FC_CONTACT_BYT
         if (text[0] == '%' && isxdigit((unsigned char)text[1]) &&
             isxdigit((unsigned char)text[2])) {
             const char digits[] = {text[1], text[2], '\0'};
-            out[len++] = (char)strtoul(digits, NULL, 16);
+            out[len++] = (char)strtoul(digits, nullptr, 16);
             text += 3;
         } else {
             out[len++] = *text++;
@@ -44,7 +43,7 @@ static size_t prefix_len(const char *text, const char *symbols)
  * set, which means that decode did not truncate it. */
 static bool terminate_value(char *value, size_t len, bool is_complete)
 {
-    bool separated = value[len] ? strchr("?#&,;%\r\n", value[len]) != NULL : is_complete;
+    bool separated = value[len] ? strchr("?#&,;%\r\n", value[len]) != nullptr : is_complete;
     value[len] = '\0';
     return separated;
 }
@@ -56,7 +55,7 @@ const char *fc_contact_email(const char *text, char out[FC_CONTACT_BYTES])
     size_t domain_len = out[local_len] == '@' ? prefix_len(out + local_len + 1, ".-_") : 0;
     size_t len = local_len + 1 + domain_len;
     bool found = local_len > 0 && domain_len > 0 && terminate_value(out, len, is_complete);
-    return found && fc_utf8_valid(fc_span(out, len)) ? out : NULL;
+    return found && fc_utf8_valid(fc_span(out, len)) ? out : nullptr;
 }
 
 const char *fc_contact_phone(const char *text, char out[FC_CONTACT_BYTES])
@@ -65,5 +64,5 @@ const char *fc_contact_phone(const char *text, char out[FC_CONTACT_BYTES])
     bool is_complete = decode(text, "tel:", out);
     size_t len = strspn(out, "+0123456789 ()-./");
     bool has_digit = strcspn(out, "0123456789") < len;
-    return len >= BYTES_MIN && has_digit && terminate_value(out, len, is_complete) ? out : NULL;
+    return len >= BYTES_MIN && has_digit && terminate_value(out, len, is_complete) ? out : nullptr;
 }

@@ -47,12 +47,12 @@ const char *fc_country_alpha3(const char *alpha2)
     for (size_t i = 0; i < COUNTRIES; i++)
         if (strcmp(countries[i].alpha2, alpha2) == 0)
             return countries[i].alpha3;
-    return NULL;
+    return nullptr;
 }
 
 const char *fc_country_names(size_t number)
 {
-    return number < COUNTRIES ? countries[number].names : NULL;
+    return number < COUNTRIES ? countries[number].names : nullptr;
 }
 
 /* There are two indexes of `countries`: `slots` is a hash table of all names, and `by_letters` is
@@ -95,7 +95,7 @@ static void build_indexes(void)
 static const char *by_alpha2(struct fc_span text)
 {
     if (text.len != 2 || !fc_ascii_upper(text.data[0]) || !fc_ascii_upper(text.data[1]))
-        return NULL;
+        return nullptr;
     pthread_once(&once, build_indexes);
     return by_letters[text.data[0] - 'A'][text.data[1] - 'A'];
 }
@@ -119,38 +119,38 @@ const char *fc_country_find_by_name(struct fc_span text)
     char name[NAME_BYTES_MAX + 3] = "|";
     size_t len = fc_fold(text, name + 1, NAME_BYTES_MAX);
     if (len < 3 || memchr(name + 1, '|', len))
-        return NULL;
+        return nullptr;
     name[len + 1] = '|';
     pthread_once(&once, build_indexes);
     const struct slot *slot = find_slot(name + 1, len + 1);
-    return slot->offset ? countries[slot->country].alpha2 : NULL;
+    return slot->offset ? countries[slot->country].alpha2 : nullptr;
 }
 
 static const char *find_territory(const char *text)
 {
     const struct fc_span code = fc_span_str(fc_iri_ok(text) ? fc_iri_local(text) : text);
     if (code.len < strlen("FR-PF") || code.data[2] != '-')
-        return NULL;
+        return nullptr;
     for (size_t i = 0; i < sizeof territories / sizeof territories[0]; i++)
         if (fc_ascii_eq(code, territories[i][0]))
             return territories[i][1];
-    return NULL;
+    return nullptr;
 }
 
 const char *fc_country_find_by_number(struct fc_span text)
 {
     unsigned number = 0;
     if (text.len < 2 || text.len > 3) /* a JSON number has lost its leading zero */
-        return NULL;
+        return nullptr;
     for (size_t i = 0; i < text.len; i++) {
         if (!fc_ascii_digit(text.data[i]))
-            return NULL;
+            return nullptr;
         number = (10 * number) + (text.data[i] - '0');
     }
     for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++)
         if (numbers[i].number == number)
             return numbers[i].alpha2;
-    return NULL;
+    return nullptr;
 }
 
 static bool is_blank(uint8_t c)
@@ -169,7 +169,7 @@ const char *fc_country_find(struct fc_span text)
     while (text.len > 0 && is_blank(text.data[text.len - 1]))
         text.len--;
     if (text.len == 0 || text.len >= sizeof copy || memchr(text.data, '\0', text.len))
-        return NULL;
+        return nullptr;
     memcpy(copy, text.data, text.len);
     copy[text.len] = '\0';
 
@@ -193,7 +193,7 @@ static bool is_one_of(struct fc_span text, const char *const *words)
 
 bool fc_country_is_continent(struct fc_span text)
 {
-    static const char *const names[] = {"Europe", "Europa", NULL};
+    static const char *const names[] = {"Europe", "Europa", nullptr};
     size_t start = text.len;
     while (start > 0 && text.data[start - 1] != '/' && text.data[start - 1] != '#')
         start--;
@@ -203,8 +203,8 @@ bool fc_country_is_continent(struct fc_span text)
 const char *fc_country_of_site(struct fc_span text)
 {
     static const char *const eea_names[] = {
-        "EEA", "EEE", "EWR", "EU/EEA", "European Economic Area", "European Economic Area (EEA)",
-        NULL};
+        "EEA",  "EEE", "EWR", "EU/EEA", "European Economic Area", "European Economic Area (EEA)",
+        nullptr};
     text = fc_ascii_trim(text);
     if (by_alpha2(text))
         return by_alpha2(text);
@@ -212,7 +212,7 @@ const char *fc_country_of_site(struct fc_span text)
         return "EEA";
     /* The table has "Europe" as a name of the EU, but a site in Europe may be outside it. */
     if (fc_country_is_continent(text))
-        return NULL;
+        return nullptr;
     if (fc_ascii_eq(text, "USA"))
         return "US";
     /* Site codes can look like country codes. So three letters ("BHS") count only as a name, with

@@ -66,7 +66,7 @@ bool fc_country_set_read(struct fc_country_set *set, struct fc_span list)
     while (list.len > 0) {
         const struct fc_span name = fc_span_take(&list, ',');
         /* fc_country_of_site knows "EEA", but refuses three-letter codes such as "DEU". */
-        const char *code = name.len == 3 ? fc_country_find(name) : NULL;
+        const char *code = name.len == 3 ? fc_country_find(name) : nullptr;
         if (!code)
             code = fc_country_of_site(name);
         if (code)
@@ -98,7 +98,7 @@ const char *fc_country_part(const char *code, size_t index)
         if ((count > 0 || strcmp(regions[i][1], code) == 0) && --rest == 0)
             return regions[i][0];
     /* The EEA also contains the EU as a whole. */
-    return count == EEA_MEMBERS && rest == 1 ? "EU" : NULL;
+    return count == EEA_MEMBERS && rest == 1 ? "EU" : nullptr;
 }
 
 bool fc_country_is_in(const char *code, const char *group)

@@ -27,7 +27,7 @@ static bool are_equal(const struct fc_stmt_value *a, const struct fc_stmt_value 
 static struct fc_stmt_value *find_or_insert(struct fc_stmt_builder *builder,
                                             struct fc_stmt_table *seen, struct fc_stmt_value *value)
 {
-    struct fc_span key = {0};
+    struct fc_span key = {};
     if (value->node) {
         key = fc_span(&value->node->number, sizeof value->node->number);
     } else if (value->text) {
@@ -43,8 +43,8 @@ static struct fc_stmt_value *find_or_insert(struct fc_stmt_builder *builder,
         key.data = (const uint8_t *)joined;
     }
     struct fc_stmt_slot *slot =
-        key.data ? fc_stmt_find_or_add_slot(builder, seen, value->kind, key) : NULL;
-    struct fc_stmt_value *equal = slot ? slot->value : NULL;
+        key.data ? fc_stmt_find_or_add_slot(builder, seen, value->kind, key) : nullptr;
+    struct fc_stmt_value *equal = slot ? slot->value : nullptr;
     if (slot && !equal)
         slot->value = value;
     return equal;
@@ -61,10 +61,10 @@ static struct fc_stmt_value *writable(const struct fc_stmt_value *value)
  * stays. */
 static void remove_duplicates(struct fc_stmt_builder *builder, const struct fc_stmt_value *first)
 {
-    struct fc_stmt_table seen = {0};
+    struct fc_stmt_table seen = {};
     struct fc_stmt_value *last_kept = writable(first);
     for (size_t kept_count = 1; last_kept->next;) {
-        struct fc_stmt_value *value = writable(last_kept->next), *equal = NULL;
+        struct fc_stmt_value *value = writable(last_kept->next), *equal = nullptr;
         const struct fc_stmt_value *other = first;
         for (size_t i = 0; i < kept_count && i < LINEAR_SEARCH_VALUES && !equal;
              i++, other = other->next)

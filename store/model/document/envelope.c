@@ -69,7 +69,7 @@ static void append_part(struct opener *opener, struct fc_envelope_parts *parts,
 static const struct fc_json_view *parse_json(struct opener *opener, struct fc_span text,
                                              const char *where)
 {
-    const struct fc_json_view *root = NULL;
+    const struct fc_json_view *root = nullptr;
     struct fc_error error;
     enum fc_err err = fc_json_view_load(opener->arena, text, opener->strict, &root, &error);
     opener->budget_spent++;
@@ -85,8 +85,8 @@ static const struct fc_json_view *parse_json(struct opener *opener, struct fc_sp
 static const struct fc_json_view *parse_jwt_part(struct opener *opener, struct fc_span part,
                                                  const char *where)
 {
-    struct fc_buf bytes = {0};
-    const struct fc_json_view *root = NULL;
+    struct fc_buf bytes = {};
+    const struct fc_json_view *root = nullptr;
     enum fc_err err = fc_base64url_decode(part, &bytes);
     if (err != FC_OK)
         fail(opener, err == FC_E_NOMEM ? err : FC_E_JSON, "%s: not base64url", where);
@@ -95,7 +95,7 @@ static const struct fc_json_view *parse_jwt_part(struct opener *opener, struct f
     fc_buf_finish(&bytes);
     if (root && !fc_json_view_is_object(root)) {
         fail(opener, FC_E_JSON, "%s: not an object", where);
-        return NULL;
+        return nullptr;
     }
     return root;
 }
@@ -121,9 +121,9 @@ static void add_time_if_absent(struct opener *opener, const struct fc_json_view 
         fail(opener, FC_E_NOMEM, "out of memory");
         return;
     }
-    fc_time_text(strtoll((const char *)seconds->text.data, NULL, 10), text);
+    fc_time_text(strtoll((const char *)seconds->text.data, nullptr, 10), text);
     const struct fc_json_view value = {.kind = FC_JSON_TEXT, .text = fc_span_str(text)};
-    add_if_absent(opener, verifiable, name, text[0] ? &value : NULL);
+    add_if_absent(opener, verifiable, name, text[0] ? &value : nullptr);
 }
 
 /* Fills in from the JWT's claims what the credential leaves out (VC 1.1 section 6.3.1, RFC
@@ -177,7 +177,7 @@ static void open_jwt(struct opener *opener, struct fc_span token, unsigned depth
 
     const struct fc_json_view *header = parse_jwt_part(opener, jwt.header, "header of a JWT");
     const struct fc_json_view *payload =
-        header ? parse_jwt_part(opener, jwt.payload, "payload of a JWT") : NULL;
+        header ? parse_jwt_part(opener, jwt.payload, "payload of a JWT") : nullptr;
     if (payload && jwt.disclosures.data)
         disclose(opener, payload, jwt.disclosures);
     if (!payload || opener->err != FC_OK)
@@ -194,7 +194,7 @@ static void open_jwt(struct opener *opener, struct fc_span token, unsigned depth
         opener->envelope->root = payload;
 
     merge_claims(opener, verifiable, header, payload);
-    append_part(opener, &opener->envelope->texts, verifiable, NULL);
+    append_part(opener, &opener->envelope->texts, verifiable, nullptr);
     open_verifiable(opener, verifiable, depth);
     /* If it turned out to be a credential, record the JWT that it came from. */
     struct fc_envelope_part *last = opener->envelope->credentials.last;
@@ -205,7 +205,7 @@ static void open_jwt(struct opener *opener, struct fc_span token, unsigned depth
 static void add_credential(struct opener *opener, const struct fc_json_view *credential,
                            const struct fc_json_view *subjects)
 {
-    append_part(opener, &opener->envelope->credentials, credential, NULL);
+    append_part(opener, &opener->envelope->credentials, credential, nullptr);
     for (const struct fc_json_view *item = fc_json_view_first(subjects); item;
          item = fc_json_view_after(subjects, item)) {
         if (item->kind == FC_JSON_OBJECT || item->kind == FC_JSON_TEXT) {
@@ -222,7 +222,7 @@ static void open_verifiable(struct opener *opener, const struct fc_json_view *va
 {
     const bool is_object = fc_json_view_is_object(value);
     const char *text = is_object ? fc_member_id(value) : fc_json_view_text(value);
-    const struct fc_span enveloped_jwt = text ? fc_jwt_in_data_url(text) : fc_span(NULL, 0);
+    const struct fc_span enveloped_jwt = text ? fc_jwt_in_data_url(text) : fc_span(nullptr, 0);
     const struct fc_json_view *list = fc_member_named(value, "verifiableCredential");
     struct fc_jwt jwt;
     if (depth > FC_ENVELOPE_WRAPS_MAX) {
@@ -256,7 +256,7 @@ static void add_plain_node(struct opener *opener, const struct fc_json_view *nod
     static const char *const listed[] = {"dataset", "service", "catalog"};
     if (!fc_json_view_is_object(node) || depth > CATALOGUE_LEVELS || opener->err != FC_OK)
         return;
-    append_part(opener, &opener->envelope->subjects, node, NULL);
+    append_part(opener, &opener->envelope->subjects, node, nullptr);
     for (size_t i = 0; i < sizeof listed / sizeof listed[0]; i++) {
         const struct fc_json_view *list = fc_member_named(node, listed[i]);
         for (const struct fc_json_view *item = fc_json_view_first(list); item;
@@ -302,7 +302,7 @@ static void open_root(struct opener *opener, const struct fc_json_view *root)
         open_jwt(opener, fc_span_str(token), 0);
         return;
     }
-    append_part(opener, &opener->envelope->texts, root, NULL);
+    append_part(opener, &opener->envelope->texts, root, nullptr);
     if (wrapped) {
         open_verifiable(opener, wrapped, 0);
     } else if (fc_json_view_is_array(claims)) {
@@ -320,7 +320,7 @@ enum fc_err fc_envelope_open(struct fc_span document, bool strict, struct fc_are
 {
     struct opener opener = {.envelope = envelope, .arena = arena, .error = error, .strict = strict};
     struct fc_jwt jwt;
-    *envelope = (struct fc_envelope){0};
+    *envelope = (struct fc_envelope){};
     if (fc_span_is_made_of(document, " \t\r\n")) {
         fail(&opener, FC_E_JSON, "the document is empty");
     } else if (document.len > FC_CONTENT_BYTES_MAX) {
@@ -332,7 +332,7 @@ enum fc_err fc_envelope_open(struct fc_span document, bool strict, struct fc_are
     } else if (fc_yaml_detect(document)) {
         fail(&opener, FC_E_JSON, FC_YAML_REFUSAL);
     } else {
-        envelope->root = parse_json(&opener, document, NULL);
+        envelope->root = parse_json(&opener, document, nullptr);
         if (envelope->root)
             open_root(&opener, envelope->root);
     }

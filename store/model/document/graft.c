@@ -75,7 +75,7 @@ static void pack_values(struct packer *packer, const struct fc_stmt_value *first
 static bool is_left_out(const struct packer *packer, const struct fc_stmt_node *node,
                         const struct fc_stmt_property *property)
 {
-    static const char *const names[] = {"proof", "servesDataset", NULL};
+    static const char *const names[] = {"proof", "servesDataset", nullptr};
     return fc_is_one_of(property->name.local, names) ||
            (packer->keeps && node == packer->order[0] && !packer->keeps(&property->name));
 }
@@ -157,7 +157,7 @@ static const char *unpack_text(struct fc_unpack *in)
     const struct fc_span text = fc_unpack_bin(in, SIZE_MAX);
     if (text.len > 0 && text.data[text.len - 1] != '\0')
         fc_unpack_fail(in, FC_E_FORMAT);
-    return text.len > 0 && in->err == FC_OK ? (const char *)text.data : NULL;
+    return text.len > 0 && in->err == FC_OK ? (const char *)text.data : nullptr;
 }
 
 static struct fc_stmt_name unpack_name(struct fc_unpack *in)
@@ -166,11 +166,11 @@ static struct fc_stmt_name unpack_name(struct fc_unpack *in)
     const char *text = unpack_text(in);
     if (!text) {
         fc_unpack_fail(in, FC_E_FORMAT);
-        return (struct fc_stmt_name){NULL, ""};
+        return (struct fc_stmt_name){nullptr, ""};
     }
     const size_t offset_plus_one = (size_t)fc_unpack_uint(in, strlen(text) + 1);
     if (offset_plus_one == 0)
-        return (struct fc_stmt_name){NULL, text};
+        return (struct fc_stmt_name){nullptr, text};
     return (struct fc_stmt_name){text, text + offset_plus_one - 1};
 }
 
@@ -184,11 +184,11 @@ static struct fc_stmt_node *find_or_add_target(struct grafter *grafter, struct p
      * not an IRI always gives a new node, because it means nothing outside its own document. The
      * result is a draft, which is a node with the builder's bookkeeping. */
     struct fc_stmt_draft *draft = fc_stmt_node(
-        &grafter->builder, node->id ? fc_span_str(node->id) : (struct fc_span){0}, false);
+        &grafter->builder, node->id ? fc_span_str(node->id) : (struct fc_span){}, false);
     if (!draft)
-        return NULL;
+        return nullptr;
     node->target = &draft->node;
-    node->is_described = draft->node.properties != NULL;
+    node->is_described = draft->node.properties != nullptr;
     if ((!node->is_described || grafter->adds_up) && !draft->is_subject && !draft->is_credential)
         fc_stmt_append(&grafter->builder, &grafter->queue, node);
     return node->target;
@@ -205,7 +205,7 @@ static const struct fc_stmt_value *unpack_values(struct grafter *grafter, unsign
     for (uint32_t i = 0; values && i < count && is_ok(grafter); i++) {
         struct fc_stmt_value *value = &values[i];
         fc_unpack_array(in, 2, 4);
-        *value = (struct fc_stmt_value){.next = i + 1 < count ? value + 1 : NULL,
+        *value = (struct fc_stmt_value){.next = i + 1 < count ? value + 1 : nullptr,
                                         .kind = (enum fc_stmt_kind)fc_unpack_uint(in, FC_STMT_LIST),
                                         .issuers = FC_STMT_GRAFTED};
         if (value->kind == FC_STMT_NODE) {
@@ -221,7 +221,7 @@ static const struct fc_stmt_value *unpack_values(struct grafter *grafter, unsign
                 fc_unpack_fail(in, FC_E_FORMAT);
         }
     }
-    return count > 0 && is_ok(grafter) ? values : NULL;
+    return count > 0 && is_ok(grafter) ? values : nullptr;
 }
 
 static void add_types(struct grafter *grafter, struct fc_stmt_node *node)
@@ -293,7 +293,7 @@ static void graft_nodes(struct grafter *grafter, const struct fc_stmt_node *anch
 {
     if (!anchor) {
         struct fc_stmt_draft *draft = fc_stmt_node(&grafter->builder, fc_span_str(iri), true);
-        anchor = draft ? &draft->node : NULL;
+        anchor = draft ? &draft->node : nullptr;
     }
     grafter->nodes[0].target = (struct fc_stmt_node *)(uintptr_t)anchor;
     fc_stmt_append(&grafter->builder, &grafter->queue, grafter->nodes);

@@ -29,8 +29,8 @@ struct chooser {
 static const struct fc_envelope_part *find_main_subject(const struct fc_envelope *envelope)
 {
     const struct fc_envelope_part *best = envelope->subjects.first;
-    const struct fc_json_view *credential = NULL;
-    const struct fc_key_rank *credential_rank = NULL;
+    const struct fc_json_view *credential = nullptr;
+    const struct fc_key_rank *credential_rank = nullptr;
     unsigned lowest = UINT8_MAX;
     for (const struct fc_envelope_part *subject = best; subject && envelope->subjects.count > 1;
          subject = subject->next) {
@@ -59,7 +59,7 @@ static const char *concatenate(struct chooser *chooser, const char *head, const 
     char *joined = fc_arena_alloc(chooser->arena, strlen(head) + strlen(tail) + 1);
     if (!joined) {
         chooser->err = FC_E_NOMEM;
-        return NULL;
+        return nullptr;
     }
     memcpy(stpcpy(joined, head), tail, strlen(tail) + 1);
     return joined;
@@ -79,7 +79,7 @@ static const char *find_prefix_iri(const struct fc_json_view *object, struct fc_
                 return iri;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Returns the id of `json` as an absolute IRI, or NULL. A prefix is expanded with the inline
@@ -88,14 +88,14 @@ static const char *id_as_iri(struct chooser *chooser, const struct fc_envelope_p
                              const struct fc_json_view *json)
 {
     const char *id = fc_json_view_is_object(json) ? fc_member_id(json) : fc_json_view_text(json);
-    const char *colon = id ? strchr(id, ':') : NULL;
+    const char *colon = id ? strchr(id, ':') : nullptr;
     if (!colon || fc_jwt_in_data_url(id).len > 0 || !fc_iri_ok(id))
-        return NULL;
+        return nullptr;
     if (strncmp(colon, "://", 3) == 0)
         return id;
 
     const struct fc_span prefix = fc_span(id, (size_t)(colon - id));
-    const char *base = subject ? find_prefix_iri(subject->json, prefix) : NULL;
+    const char *base = subject ? find_prefix_iri(subject->json, prefix) : nullptr;
     if (!base && subject)
         base = find_prefix_iri(subject->credential, prefix);
     if (!base)
@@ -113,22 +113,23 @@ static const char *id_as_iri(struct chooser *chooser, const struct fc_envelope_p
 static const char *choose_key(struct chooser *chooser, const struct fc_envelope_part *primary)
 {
     const struct fc_envelope *envelope = chooser->envelope;
-    const char *key =
-        envelope->credentials.count > 1 ? id_as_iri(chooser, NULL, envelope->presentation) : NULL;
+    const char *key = envelope->credentials.count > 1
+                          ? id_as_iri(chooser, nullptr, envelope->presentation)
+                          : nullptr;
     if (!key && primary)
         key = id_as_iri(chooser, primary, primary->credential);
     if (!key && primary)
         key = id_as_iri(chooser, primary, primary->json);
     if (!key)
-        key = id_as_iri(chooser, NULL, envelope->presentation);
+        key = id_as_iri(chooser, nullptr, envelope->presentation);
 
     const struct fc_envelope_part *part = envelope->credentials.first;
     for (size_t i = 0; !key && part && i < CREDENTIALS_TRIED; i++, part = part->next)
-        key = id_as_iri(chooser, NULL, part->json);
+        key = id_as_iri(chooser, nullptr, part->json);
     part = envelope->subjects.first;
     for (size_t i = 0; !key && part && i < SUBJECTS_TRIED; i++, part = part->next)
         key = id_as_iri(chooser, part, part->json);
-    return key ? key : id_as_iri(chooser, NULL, envelope->root);
+    return key ? key : id_as_iri(chooser, nullptr, envelope->root);
 }
 
 /* Looser than fc_ascii_is_uuid. It decides entry keys, so it must stay as it is. */
@@ -142,14 +143,14 @@ static bool is_uuid(const char *text)
 static const char *as_global_iri(struct chooser *chooser, const char *text)
 {
     if (!text)
-        return NULL;
+        return nullptr;
     /* A bare DOI, such as "10.5281/zenodo.1". */
     if (strncmp(text, "10.", 3) == 0 && strspn(text + 3, "0123456789") >= 4 && strchr(text, '/'))
         text = concatenate(chooser, "https://doi.org/", text);
     const struct fc_span span = fc_span_str(text ? text : "");
     bool is_global = text && (strstr(text, "://") || fc_ascii_begins(span, "doi:") ||
                               fc_ascii_begins(span, "urn:") || fc_ascii_begins(span, "did:"));
-    return is_global && fc_iri_ok(text) ? text : NULL;
+    return is_global && fc_iri_ok(text) ? text : nullptr;
 }
 
 /* Returns the first value in `list` that as_global_iri accepts. A value may be a string, or an
@@ -157,7 +158,7 @@ static const char *as_global_iri(struct chooser *chooser, const char *text)
 static const char *first_global_iri(struct chooser *chooser, const struct fc_json_view *list)
 {
     static const char *const members[] = {"@id", "@value", "url", "value"};
-    const char *name = NULL;
+    const char *name = nullptr;
     for (const struct fc_json_view *item = fc_json_view_first(list); item && !name;
          item = fc_json_view_after(list, item)) {
         name = as_global_iri(chooser, fc_json_view_text(item));
@@ -182,8 +183,8 @@ static bool is_product_offering(const struct fc_json_view *subject)
 {
     static const char *const offering_members[] = {
         "productOfferingPrice", "productOfferingTerm", "bundledProductOffering",
-        "productSpecification", "isSellable",          NULL};
-    static const char *const other_members[] = {"priceType", "productOffering", NULL};
+        "productSpecification", "isSellable",          nullptr};
+    static const char *const other_members[] = {"priceType", "productOffering", nullptr};
     if (!fc_json_view_is_object(subject) || has_any_member(subject, other_members))
         return false;
     const char *address = fc_json_view_text(fc_json_view_get(subject, "href"));
@@ -198,11 +199,11 @@ static const char *product_offering_key(struct chooser *chooser, const struct fc
 {
     const struct fc_json_view *id = fc_json_view_get(subject, "id");
     if (!id || (id->kind != FC_JSON_TEXT && id->kind != FC_JSON_INT) || id->text.len == 0)
-        return NULL;
-    struct fc_buf encoded = {0};
+        return nullptr;
+    struct fc_buf encoded = {};
     fc_percent_encode(id->text, &encoded);
     fc_buf_append(&encoded, "", 1);
-    const char *key = NULL;
+    const char *key = nullptr;
     if (encoded.failed)
         chooser->err = FC_E_NOMEM;
     else
@@ -220,7 +221,7 @@ static void substitute_key(struct chooser *chooser, const struct fc_json_view *s
         const char *name, *source;
     } members[] = {{"url", "URL"}, {"href", "URL"}, {"identifier", "identifier"}};
     const char *id = fc_member_id(subject);
-    const char *key = id && is_uuid(id) ? concatenate(chooser, "urn:uuid:", id) : NULL;
+    const char *key = id && is_uuid(id) ? concatenate(chooser, "urn:uuid:", id) : nullptr;
     const char *source = "UUID";
     for (size_t i = 0; !key && i < sizeof members / sizeof members[0]; i++) {
         key = first_global_iri(chooser, fc_member_named(subject, members[i].name));
@@ -231,7 +232,7 @@ static void substitute_key(struct chooser *chooser, const struct fc_json_view *s
         source = "local id";
     }
     out->key = key;
-    out->key_substitute = key ? source : NULL;
+    out->key_substitute = key ? source : nullptr;
 }
 
 /* Replaces a key that is too long with the subject's IRI, followed by a hash of the long key. The
@@ -245,7 +246,7 @@ static void shorten_key(struct chooser *chooser, const struct fc_envelope_part *
     enum { HASH_DIGITS = 16 };
     char suffix[1 + HASH_DIGITS + 1];
     const char *subject =
-        primary && primary->credential ? id_as_iri(chooser, primary, primary->json) : NULL;
+        primary && primary->credential ? id_as_iri(chooser, primary, primary->json) : nullptr;
     if (!subject || strlen(subject) + 1 + HASH_DIGITS > FC_KEY_BYTES_MAX)
         return;
     const struct fc_hash hash = fc_hash("fedcat.id.1", fc_span_str(out->key));
@@ -259,7 +260,7 @@ static const char *embedded_proof_kind(const struct fc_json_view *object)
 {
     const struct fc_json_view *proof = fc_json_view_first(fc_member_named(object, "proof"));
     if (!fc_json_view_is_object(proof))
-        return NULL;
+        return nullptr;
     return fc_member_has_type(proof, "JsonWebSignature2020") ? "jws-2020" : "data-integrity";
 }
 
@@ -274,11 +275,11 @@ static const char *proof_kind_of(const struct fc_envelope *envelope,
         return "enveloped";
     if (envelope->is_bare_jwt || envelope->has_jwt_string)
         return "jwt";
-    const char *proof = primary ? embedded_proof_kind(primary->credential) : NULL;
+    const char *proof = primary ? embedded_proof_kind(primary->credential) : nullptr;
     if (!proof)
         proof = embedded_proof_kind(envelope->presentation);
     const struct fc_envelope_part *part =
-        envelope->presentation ? NULL : envelope->credentials.first;
+        envelope->presentation ? nullptr : envelope->credentials.first;
     for (size_t i = 0; !proof && part && i < CREDENTIALS_TRIED; i++, part = part->next)
         proof = embedded_proof_kind(part->json);
     return proof ? proof : "none";
@@ -289,7 +290,7 @@ static const char *proof_kind_of(const struct fc_envelope *envelope,
 static bool mentions_did_context(const struct fc_json_view *value, unsigned levels)
 {
     if (value->kind == FC_JSON_TEXT)
-        return strstr(fc_json_view_text(value), "ns/did/") != NULL;
+        return strstr(fc_json_view_text(value), "ns/did/") != nullptr;
     if (value->kind != FC_JSON_OBJECT || levels == 0)
         return false;
     for (const struct fc_json_view *member = value->first; member; member = member->next)
@@ -317,16 +318,16 @@ static bool looks_like_did_document(const struct fc_json_view *root)
 static bool has_keyword(const struct fc_json_view *root)
 {
     const struct fc_json_view *node = fc_json_view_first(root);
-    const struct fc_json_view *member = fc_json_view_is_object(node) ? node->first : NULL;
+    const struct fc_json_view *member = fc_json_view_is_object(node) ? node->first : nullptr;
     while (member && member->name.data[0] != '@')
         member = member->next;
-    return member != NULL;
+    return member != nullptr;
 }
 
 static const char *media_type_of(const struct fc_envelope *envelope, bool is_did_document)
 {
     const struct fc_json_view *root = envelope->root;
-    const bool has_context = fc_json_view_get(root, "@context") != NULL;
+    const bool has_context = fc_json_view_get(root, "@context") != nullptr;
     if (envelope->is_bare_jwt && envelope->has_sd_jwt)
         return envelope->presentation ? "application/vp+sd-jwt" : "application/vc+sd-jwt";
     if (envelope->is_bare_jwt)

@@ -7,9 +7,9 @@
 const struct fc_json_view *fc_member_named(const struct fc_json_view *object, const char *name)
 {
     const size_t len = strlen(name);
-    const struct fc_json_view *found = NULL;
+    const struct fc_json_view *found = nullptr;
     if (!fc_json_view_is_object(object))
-        return NULL;
+        return nullptr;
     for (const struct fc_json_view *member = object->first; member; member = member->next) {
         const char *key = (const char *)member->name.data;
         /* Skip keys that do not end with the name. `start` is where the name would begin in the
@@ -67,7 +67,7 @@ enum fc_err fc_member_add_if_absent(struct fc_arena *arena, const struct fc_json
         return FC_E_NOMEM;
 
     *member = *value;
-    member->next = NULL;
+    member->next = nullptr;
     member->name = fc_span_str(name);
     member->hash = fc_json_view_hash(member->name);
 

@@ -51,7 +51,7 @@ static enum fc_err load_context(void *contexts, struct fc_span url, struct fc_bu
 {
     /* Even with an empty set, fc_contexts_find finds the built-in contexts and the process's
      * snapshot of the operator's contexts. */
-    static const struct fc_contexts empty_set = {0};
+    static const struct fc_contexts empty_set = {};
     enum fc_err err = fc_contexts_find(contexts ? contexts : &empty_set, url, text);
     if (err != FC_E_MISSING)
         return err;
@@ -77,8 +77,8 @@ enum fc_err fc_processor_acquire(struct fc_ld **ld)
 {
     const uint32_t fingerprint = fc_contexts_snapshot_fingerprint();
     (void)pthread_once(&once, create_key);
-    struct thread_cache *cache = has_key ? pthread_getspecific(key) : NULL;
-    *ld = NULL;
+    struct thread_cache *cache = has_key ? pthread_getspecific(key) : nullptr;
+    *ld = nullptr;
     if (has_key && !cache) {
         cache = calloc(1, sizeof *cache);
         if (!cache || pthread_setspecific(key, cache) != 0) {
@@ -92,16 +92,16 @@ enum fc_err fc_processor_acquire(struct fc_ld **ld)
             *ld = cache->ld;
         else
             fc_ld_destroy(cache->ld);
-        *cache = (struct thread_cache){NULL, fingerprint};
+        *cache = (struct thread_cache){nullptr, fingerprint};
     }
     if (*ld)
         return FC_OK;
-    return fc_processor_create(NULL, ld);
+    return fc_processor_create(nullptr, ld);
 }
 
 void fc_processor_release(struct fc_ld *ld)
 {
-    struct thread_cache *cache = has_key ? pthread_getspecific(key) : NULL;
+    struct thread_cache *cache = has_key ? pthread_getspecific(key) : nullptr;
     /* fc_ld_lossless_end returns false if the processor has cached too much to be used again. */
     if (cache && fc_ld_lossless_end(ld))
         cache->ld = ld;

@@ -78,13 +78,13 @@ const struct fc_key_rank *fc_key_rank_of_type(const char *local)
             return rank;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const struct fc_key_rank *fc_key_rank_of(const struct fc_json_view *object)
 {
     const struct fc_json_view *types = fc_member_types(object);
-    const struct fc_key_rank *best = NULL;
+    const struct fc_key_rank *best = nullptr;
     uint8_t lowest = UINT8_MAX;
     for (const struct fc_json_view *item = fc_json_view_first(types); item;
          item = fc_json_view_after(types, item)) {

@@ -39,7 +39,7 @@ struct fc_letter_weights *fc_letter_weights_create(const UCollator *collator)
     UErrorCode status = U_ZERO_ERROR;
     struct fc_letter_weights *weights = calloc(1, sizeof *weights);
     if (!weights)
-        return NULL;
+        return nullptr;
     weights->collator = collator;
     weights->weights[LETTERS] = weights->weights[MIDDLE_DOT] = weights->weights[ANO_TELEIA] =
         COMPLEX;
@@ -51,7 +51,7 @@ struct fc_letter_weights *fc_letter_weights_create(const UCollator *collator)
     if (U_SUCCESS(status))
         return weights;
     free(weights);
-    return NULL;
+    return nullptr;
 }
 
 static uint32_t look_up(const UCollator *collator, UChar letter)

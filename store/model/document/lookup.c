@@ -8,7 +8,7 @@ const struct fc_stmt_node *fc_statements_find(const struct fc_statements *statem
                                               const char *id)
 {
     if (!id || !statements->tables)
-        return NULL;
+        return nullptr;
     /* The table's keys are divided into scopes. Scope 0 has the ids that are valid in the whole
      * document. A blank node label ("_:b0") is valid only in one JSON text, such as a JWT's
      * payload, and each text has its own scope. Labels are looked up in the outermost text, which
@@ -17,7 +17,7 @@ const struct fc_stmt_node *fc_statements_find(const struct fc_statements *statem
     const uint32_t scope = is_label ? 1 : 0;
     const struct fc_stmt_node *node =
         fc_stmt_table_get(&statements->tables->nodes, scope, fc_span_str(id));
-    return node && (node->properties || node->type_count > 0) ? node : NULL;
+    return node && (node->properties || node->type_count > 0) ? node : nullptr;
 }
 
 /* Returns the IRI that the document defines for a prefix, or NULL. The first prefixes are kept in
@@ -33,10 +33,10 @@ static const char *namespace_of(const struct fc_stmt_tables *tables, struct fc_s
 const char *fc_statements_iri(const struct fc_statements *statements, struct fc_arena *arena,
                               const char *text)
 {
-    const char *colon = text && fc_iri_ok(text) ? strchr(text, ':') : NULL;
+    const char *colon = text && fc_iri_ok(text) ? strchr(text, ':') : nullptr;
     if (!colon)
-        return NULL;
-    const char *base = NULL;
+        return nullptr;
+    const char *base = nullptr;
     if (statements->tables && strncmp(colon, "://", 3) != 0)
         base = namespace_of(statements->tables, fc_span(text, (size_t)(colon - text)));
     if (!base || !fc_iri_ok(base))
@@ -50,18 +50,18 @@ const char *fc_statements_iri(const struct fc_statements *statements, struct fc_
 
 const struct fc_stmt_value *fc_stmt_values(const struct fc_stmt_node *node, const char *iri)
 {
-    for (const struct fc_stmt_property *p = node ? node->properties : NULL; p; p = p->next)
+    for (const struct fc_stmt_property *p = node ? node->properties : nullptr; p; p = p->next)
         if (p->name.iri && strcmp(p->name.iri, iri) == 0)
             return p->values;
-    return NULL;
+    return nullptr;
 }
 
 const struct fc_stmt_value *fc_stmt_values_named(const struct fc_stmt_node *node, const char *local)
 {
-    for (const struct fc_stmt_property *p = node ? node->properties : NULL; p; p = p->next)
+    for (const struct fc_stmt_property *p = node ? node->properties : nullptr; p; p = p->next)
         if (p->name.local[0] == local[0] && strcmp(p->name.local, local) == 0)
             return p->values;
-    return NULL;
+    return nullptr;
 }
 
 bool fc_stmt_has_type_named(const struct fc_stmt_node *node, const char *local)
@@ -75,6 +75,6 @@ bool fc_stmt_has_type_named(const struct fc_stmt_node *node, const char *local)
 const char *fc_stmt_text(const struct fc_stmt_value *value)
 {
     if (!value)
-        return NULL;
+        return nullptr;
     return value->node ? value->node->id : value->text;
 }

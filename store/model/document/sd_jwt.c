@@ -35,7 +35,7 @@ static enum fc_err append_claim(struct fc_span part, struct fc_buf *json)
     size_t before = json->len;
     enum fc_err err = fc_base64url_decode(part, json);
     if (err == FC_OK)
-        err = fc_strict_check(fc_span(json->data + before, json->len - before), NULL);
+        err = fc_strict_check(fc_span(json->data + before, json->len - before), nullptr);
     fc_buf_append(json, ",", 1);
     return err == FC_E_JSON || err == FC_E_FORMAT ? FC_E_DENIED : err;
 }
@@ -69,7 +69,7 @@ static const struct fc_json_view *take_claim(struct disclosures *disclosures,
                                              const struct fc_json_view *hash, uint32_t elements)
 {
     if (!fc_json_view_text(hash) || hash->text.len != HASH_CHARACTERS)
-        return NULL;
+        return nullptr;
     fc_buf_clear(&disclosures->bytes);
     enum fc_err err = fc_base64url_decode(hash->text, &disclosures->bytes);
     if (err == FC_E_NOMEM)
@@ -79,12 +79,12 @@ static const struct fc_json_view *take_claim(struct disclosures *disclosures,
         if (fc_json_view_is_array(claim) && claim->count == elements &&
             memcmp(disclosures->hashes[i].b, disclosures->bytes.data, disclosures->bytes.len) ==
                 0) {
-            disclosures->claims[i] = NULL;
+            disclosures->claims[i] = nullptr;
             disclosures->placed++;
             return claim->first->next;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Adds the members whose hashes are in the object's "_sd" array. */
@@ -119,7 +119,7 @@ static void place_claims(struct disclosures *disclosures, struct fc_json_view *v
     place_members(disclosures, value);
     for (const struct fc_json_view *item = value->first; item; item = item->next) {
         struct fc_json_view *child = (struct fc_json_view *)(uintptr_t)item;
-        const struct fc_json_view *claim = NULL;
+        const struct fc_json_view *claim = nullptr;
         if (value->kind == FC_JSON_ARRAY)
             claim = take_claim(disclosures, fc_json_view_get(child, "..."), 2);
         if (claim) {
@@ -137,14 +137,15 @@ enum fc_err fc_sd_jwt_disclose(struct fc_arena *arena, const struct fc_json_view
                                struct fc_span text)
 {
     struct disclosures disclosures = {.arena = arena};
-    const struct fc_json_view *claims = NULL;
+    const struct fc_json_view *claims = nullptr;
     const char *algorithm = fc_json_view_text(fc_json_view_get(payload, "_sd_alg"));
     enum fc_err err = decode_disclosures(&disclosures, text);
     if (err == FC_OK && disclosures.count > 0) {
         if (algorithm && strcmp(algorithm, "sha-256") != 0)
             err = FC_E_UNKNOWN;
         else
-            err = fc_json_view_load(arena, fc_buf_span(&disclosures.bytes), false, &claims, NULL);
+            err =
+                fc_json_view_load(arena, fc_buf_span(&disclosures.bytes), false, &claims, nullptr);
     }
     if (err == FC_OK && claims) {
         const struct fc_json_view *claim = claims->first;

@@ -134,7 +134,7 @@ static enum fc_err build(const struct reading *reading, struct fc_ld *ld,
     builder.tables = fc_stmt_alloc(&builder, sizeof *builder.tables);
     if (!builder.tables)
         return builder.err;
-    *builder.tables = (struct fc_stmt_tables){0};
+    *builder.tables = (struct fc_stmt_tables){};
     *out = (struct fc_statements){.tables = builder.tables};
 
     mode.ctx = &builder;
@@ -207,7 +207,7 @@ static enum fc_err build_statements(const struct reading *reading,
     if (err == FC_E_BOUND || (err == FC_OK && contexts && reading->out->unknown_context_count > 0))
         err = build_with_new_processor(reading, contexts, false);
     if (err == FC_E_BOUND) /* the last resort: ignore all contexts */
-        err = build_with_new_processor(reading, NULL, true);
+        err = build_with_new_processor(reading, nullptr, true);
     return err;
 }
 
@@ -226,7 +226,7 @@ enum fc_err fc_statements_read(struct fc_span document, const struct fc_statemen
     enum fc_err err =
         fc_envelope_open(document, options && options->strict, arena, &reading.envelope, error);
     if (err == FC_OK) {
-        err = build_statements(&reading, options ? options->contexts : NULL);
+        err = build_statements(&reading, options ? options->contexts : nullptr);
         if (err == FC_E_BOUND)
             fc_error_set(error, err, "the document expands to too much data: split it");
     }
@@ -260,7 +260,7 @@ static enum fc_err build_isolated(const struct reading *reading, struct fc_isola
 void fc_isolated_reader_finish(struct fc_isolated_reader *reader)
 {
     fc_ld_destroy(reader->cached);
-    reader->cached = NULL;
+    reader->cached = nullptr;
 }
 
 enum fc_err fc_isolated_reader_read(struct fc_isolated_reader *reader, struct fc_span document,

@@ -35,7 +35,7 @@ static inline char *copy_text(struct fc_stmt_builder *builder, struct fc_span te
         builder->err = FC_E_BOUND;
     if (builder->err == FC_OK)
         builder->copy_bytes_left -= text.len;
-    char *copy = text.data ? fc_stmt_alloc(builder, text.len + 1) : NULL;
+    char *copy = text.data ? fc_stmt_alloc(builder, text.len + 1) : nullptr;
     if (copy) {
         memcpy(copy, text.data, text.len);
         copy[text.len] = '\0';
@@ -57,7 +57,7 @@ static void *reserve_item(struct fc_stmt_builder *builder, const void *items, si
     const size_t new_cap = 4 * (size_t)count + 2;
     void *larger = fc_stmt_alloc(builder, new_cap * item_bytes);
     if (!larger)
-        return NULL;
+        return nullptr;
     if (count > 0)
         memcpy(larger, items, count * item_bytes);
     *cap = (uint32_t)new_cap;
@@ -77,7 +77,7 @@ struct fc_stmt_slot *fc_stmt_find_or_add_slot(struct fc_stmt_builder *builder,
                                               struct fc_stmt_table *table, uint32_t scope,
                                               struct fc_span text)
 {
-    struct fc_stmt_slot *slot = NULL;
+    struct fc_stmt_slot *slot = nullptr;
     if (builder->err == FC_OK)
         builder->err = fc_stmt_table_put(table, builder->arena, scope, text, &slot);
     return slot;
@@ -85,9 +85,9 @@ struct fc_stmt_slot *fc_stmt_find_or_add_slot(struct fc_stmt_builder *builder,
 
 struct fc_stmt_draft *fc_stmt_node(struct fc_stmt_builder *builder, struct fc_span id, bool global)
 {
-    const char *text = id.len > 0 ? copy_text(builder, id) : NULL;
+    const char *text = id.len > 0 ? copy_text(builder, id) : nullptr;
     const bool is_label = text && text[0] == '_' && text[1] == ':';
-    struct fc_stmt_slot *slot = NULL;
+    struct fc_stmt_slot *slot = nullptr;
     if (text && (global || is_label || fc_iri_ok(text))) {
         /* Scope 0 is the whole document. Blank node labels, and ids in the JSON around JWTs, are
          * local to their JSON text. */
@@ -100,9 +100,9 @@ struct fc_stmt_draft *fc_stmt_node(struct fc_stmt_builder *builder, struct fc_sp
 
     struct fc_stmt_draft *draft = fc_stmt_alloc(builder, sizeof *draft);
     if (!draft)
-        return NULL;
-    *draft = (struct fc_stmt_draft){.node = {.id = is_label ? NULL : text,
-                                             .label = is_label ? text + 2 : NULL,
+        return nullptr;
+    *draft = (struct fc_stmt_draft){.node = {.id = is_label ? nullptr : text,
+                                             .label = is_label ? text + 2 : nullptr,
                                              .number = builder->nodes.count}};
     fc_stmt_append(builder, &builder->nodes, draft);
     if (slot)
@@ -124,7 +124,7 @@ static struct fc_stmt_name split_name(const char *text, size_t len)
     const bool has_known_scheme =
         colon && colon == text + 3 &&
         (memcmp(text, "urn", 3) == 0 || memcmp(text, "did", 3) == 0 || memcmp(text, "tag", 3) == 0);
-    return (struct fc_stmt_name){has_authority || has_known_scheme ? text : NULL,
+    return (struct fc_stmt_name){has_authority || has_known_scheme ? text : nullptr,
                                  fc_iri_local(text)};
 }
 
@@ -180,13 +180,13 @@ static struct property *find_or_add_property(struct fc_stmt_builder *builder,
                                              struct fc_stmt_draft *draft,
                                              const struct fc_ld_property *from, bool is_new)
 {
-    const struct fc_stmt_property *known = is_new ? NULL : draft->node.properties;
+    const struct fc_stmt_property *known = is_new ? nullptr : draft->node.properties;
     for (uint32_t i = 0; known && i < LINEAR_SEARCH_ITEMS; i++, known = known->next) {
         struct property *property = (struct property *)(uintptr_t)known;
         if (property->hash == from->hash && fc_span_eq(property->name, from->iri))
             return property;
     }
-    struct fc_stmt_slot *slot = NULL;
+    struct fc_stmt_slot *slot = nullptr;
     if (draft->property_count >= LINEAR_SEARCH_ITEMS)
         slot = fc_stmt_find_or_add_slot(builder, &builder->names, property_scope(&draft->node),
                                         from->iri);
@@ -196,7 +196,7 @@ static struct property *find_or_add_property(struct fc_stmt_builder *builder,
     struct property *property = fc_stmt_alloc(builder, sizeof *property);
     const char *text = copy_text(builder, from->iri);
     if (!property || !text)
-        return NULL;
+        return nullptr;
     *property = (struct property){.base.name = split_name(text, from->iri.len),
                                   .name = fc_span(text, from->iri.len),
                                   .hash = from->hash};
@@ -231,7 +231,7 @@ static inline struct fc_stmt_value *new_value(struct fc_stmt_builder *builder,
 {
     struct fc_stmt_value *value = fc_stmt_alloc(builder, sizeof *value);
     if (!value)
-        return NULL;
+        return nullptr;
     *value = (struct fc_stmt_value){.kind = kind, .issuers = builder->issuer_bit};
     if (values->last)
         values->last->next = value;
@@ -244,14 +244,14 @@ static inline struct fc_stmt_value *new_value(struct fc_stmt_builder *builder,
 static void add_reference(struct fc_stmt_builder *builder, struct values *values,
                           const struct fc_stmt_draft *draft)
 {
-    struct fc_stmt_value *value = draft ? new_value(builder, values, FC_STMT_NODE) : NULL;
+    struct fc_stmt_value *value = draft ? new_value(builder, values, FC_STMT_NODE) : nullptr;
     if (value)
         value->node = &draft->node;
 }
 
 static const char *json_text(struct fc_stmt_builder *builder, const struct fc_json_view *json)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     fc_json_view_write(json, &text);
     if (builder->err == FC_OK)
         builder->err = fc_buf_check(&text);
@@ -310,7 +310,7 @@ static void add_items(struct fc_stmt_builder *builder, struct values *values,
         if (item->kind == FC_LD_VALUE) {
             add_literal(builder, values, item);
         } else if (item->kind == FC_LD_LIST) {
-            struct values list = {0};
+            struct values list = {};
             struct fc_stmt_value *value = new_value(builder, values, FC_STMT_LIST);
             add_items(builder, &list, &item->list);
             if (value)
@@ -348,7 +348,7 @@ static void add_reverse(struct fc_stmt_builder *builder, const struct fc_stmt_dr
 {
     for (const struct fc_ld_item *item = property->items.first; item; item = item->next) {
         struct fc_stmt_draft *subject = add_node(builder, item);
-        struct values values = {0};
+        struct values values = {};
         if (subject) {
             add_reference(builder, &values, object);
             add_values(builder, subject, property, values, false);
@@ -371,7 +371,7 @@ void fc_stmt_add_top_level_items(struct fc_stmt_builder *builder, const struct f
             continue;
         }
         /* Reserve its place, so that it precedes the top-level nodes within it. */
-        fc_stmt_append(builder, &builder->top_nodes, NULL);
+        fc_stmt_append(builder, &builder->top_nodes, nullptr);
         const struct fc_stmt_draft *draft = add_node(builder, item);
         if (draft)
             builder->top_nodes.items[position] = draft;
@@ -407,7 +407,7 @@ static bool has_credential_subject(const struct fc_ld_item *item)
     for (const struct fc_ld_property *property = item->properties.first; property;
          property = property->next)
         if (has_local_name(property, "credentialSubject"))
-            return property->items.first != NULL;
+            return property->items.first != nullptr;
     return false;
 }
 
@@ -449,7 +449,7 @@ static uint32_t issuer_bit(struct fc_stmt_builder *builder, const struct fc_ld_i
     if (number == builder->issuers.count) {
         /* This copy is not charged to `copy_bytes_left`. Charging it could push a document over the
          * limit, and so change a verdict on which all releases must agree. */
-        char *text = id.len > 0 ? fc_stmt_alloc(builder, id.len + 1) : NULL;
+        char *text = id.len > 0 ? fc_stmt_alloc(builder, id.len + 1) : nullptr;
         if (text) {
             memcpy(text, id.data, id.len);
             text[id.len] = '\0';
@@ -469,7 +469,7 @@ static struct fc_stmt_draft *add_node(struct fc_stmt_builder *builder,
     struct fc_stmt_draft *draft = find_or_add_node_at(builder, item->at, item->id, item->has_id);
     const uint32_t outer_bit = builder->issuer_bit;
     if (!draft)
-        return NULL;
+        return nullptr;
     /* While a credential is being added, `builder->issuer_bit` tags each new value with its issuer.
      * A credential nested in another is attributed to the outer one's issuer. */
     if (outer_bit == 0 && has_credential_subject(item)) {
@@ -487,7 +487,7 @@ static struct fc_stmt_draft *add_node(struct fc_stmt_builder *builder,
     uint32_t added_here = 0;
     for (const struct fc_ld_property *property = item->properties.first; property;
          property = property->next) {
-        struct values values = {0};
+        struct values values = {};
         if (property->iri.data && !add_as_types(builder, draft, property))
             add_items(builder, &values, &property->items);
         const uint32_t before = draft->property_count;
@@ -495,12 +495,12 @@ static struct fc_stmt_draft *add_node(struct fc_stmt_builder *builder,
         added_here += draft->property_count - before;
     }
 
-    for (const struct fc_ld_property *property = item->reverse ? item->reverse->first : NULL;
+    for (const struct fc_ld_property *property = item->reverse ? item->reverse->first : nullptr;
          property; property = property->next) {
         add_reverse(builder, draft, property);
     }
     fc_stmt_add_top_level_items(builder, &item->graph);
     fc_stmt_add_top_level_items(builder, &item->included);
     builder->issuer_bit = outer_bit;
-    return builder->err == FC_OK ? draft : NULL;
+    return builder->err == FC_OK ? draft : nullptr;
 }

@@ -78,7 +78,7 @@ struct fc_stmt_builder {
 
 static inline void *fc_stmt_alloc(struct fc_stmt_builder *builder, size_t size)
 {
-    void *memory = builder->err == FC_OK ? fc_arena_alloc(builder->arena, size) : NULL;
+    void *memory = builder->err == FC_OK ? fc_arena_alloc(builder->arena, size) : nullptr;
     if (!memory && builder->err == FC_OK)
         builder->err = FC_E_NOMEM;
     return memory;

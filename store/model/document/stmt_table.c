@@ -27,19 +27,20 @@ static struct fc_stmt_slot *probe(const struct fc_stmt_table *table, uint32_t sc
             return slot;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 void *fc_stmt_table_get(const struct fc_stmt_table *table, uint32_t scope, struct fc_span text)
 {
     const struct fc_stmt_slot *slot =
-        table->cap > 0 ? probe(table, scope, text, hash_of(scope, text)) : NULL;
-    return slot ? slot->value : NULL;
+        table->cap > 0 ? probe(table, scope, text, hash_of(scope, text)) : nullptr;
+    return slot ? slot->value : nullptr;
 }
 
 static enum fc_err grow(struct fc_stmt_table *table, struct fc_arena *arena)
 {
-    struct fc_stmt_table larger = {NULL, table->count, table->cap ? 4 * table->cap : SLOTS_FIRST};
+    struct fc_stmt_table larger = {nullptr, table->count,
+                                   table->cap ? 4 * table->cap : SLOTS_FIRST};
     larger.slots = fc_arena_alloc(arena, larger.cap * sizeof *larger.slots);
     if (!larger.slots)
         return FC_E_NOMEM;
@@ -62,7 +63,7 @@ enum fc_err fc_stmt_table_put(struct fc_stmt_table *table, struct fc_arena *aren
                               struct fc_span text, struct fc_stmt_slot **slot)
 {
     const uint32_t hash = hash_of(scope, text);
-    *slot = NULL;
+    *slot = nullptr;
     /* Keep the table at most half full. This also allocates the first slots, as both numbers start
      * at 0. */
     if (table->count == table->cap / 2) {
@@ -74,7 +75,7 @@ enum fc_err fc_stmt_table_put(struct fc_stmt_table *table, struct fc_arena *aren
     if (!*slot)
         return FC_E_BOUND;
     if (!(*slot)->text) {
-        **slot = (struct fc_stmt_slot){text.data, (uint32_t)text.len, scope, hash, NULL};
+        **slot = (struct fc_stmt_slot){text.data, (uint32_t)text.len, scope, hash, nullptr};
         table->count++;
     }
     return FC_OK;

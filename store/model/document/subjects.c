@@ -43,7 +43,7 @@ static void register_part(struct fc_stmt_builder *builder, const struct fc_json_
     struct fc_stmt_slot *slot =
         fc_stmt_find_or_add_slot(builder, &builder->parts, 0, fc_stmt_position_key(&json->at));
     if (node && slot) {
-        *node = NULL;
+        *node = nullptr;
         builder->part_bits |= fc_stmt_position_bit(json->at);
         slot->value = (void *)node;
     }
@@ -64,8 +64,8 @@ static struct fc_stmt_draft *node_of_json(const struct fc_stmt_builder *builder,
                                           const struct fc_json_view *json)
 {
     struct fc_stmt_draft **node =
-        json ? fc_stmt_table_get(&builder->parts, 0, fc_stmt_position_key(&json->at)) : NULL;
-    return node ? *node : NULL;
+        json ? fc_stmt_table_get(&builder->parts, 0, fc_stmt_position_key(&json->at)) : nullptr;
+    return node ? *node : nullptr;
 }
 
 /* A draft is a node with the builder's bookkeeping. Every node is the first member of its draft. */
@@ -98,7 +98,7 @@ static struct fc_stmt_draft *node_for_reference(struct lister *lister,
     const char *id = part->json->kind == FC_JSON_OBJECT ? fc_member_id(part->json)
                                                         : fc_json_view_text(part->json);
     if (!id)
-        return NULL;
+        return nullptr;
     const char *iri = fc_statements_iri(lister->out, lister->builder->arena, id);
     /* For a valid IRI, NULL can only mean that memory ran out. */
     if (!iri && fc_iri_ok(id) && lister->builder->err == FC_OK)
@@ -110,7 +110,7 @@ static void collect_from_envelope(struct lister *lister, const struct fc_envelop
 {
     const struct fc_stmt_draft *presentation =
         node_of_json(lister->builder, envelope->presentation);
-    lister->out->presentation = presentation ? &presentation->node : NULL;
+    lister->out->presentation = presentation ? &presentation->node : nullptr;
     for (const struct fc_envelope_part *part = envelope->credentials.first; part; part = part->next)
         add_credential(lister, node_of_json(lister->builder, part->json));
     for (const struct fc_envelope_part *part = envelope->subjects.first; part; part = part->next) {
@@ -162,7 +162,7 @@ static void add_plain_subject(struct lister *lister, const struct fc_stmt_node *
     if (level > NESTING_LEVELS || !mark_if_unvisited(lister, node))
         return;
     if (!draft_of(node)->is_subject)
-        add_subject(lister, draft_of(node), NULL);
+        add_subject(lister, draft_of(node), nullptr);
     for (const struct fc_stmt_property *property = node->properties; property;
          property = property->next) {
         if (!is_listing(property))
@@ -212,7 +212,7 @@ static void write_results(struct lister *lister)
     clear_visited(lister);
     for (uint32_t i = 0; i < lister->subjects.count; i += 2) {
         const struct fc_stmt_node *node = lister->subjects.items[i];
-        const bool has_credential = lister->subjects.items[i + 1] != NULL;
+        const bool has_credential = lister->subjects.items[i + 1] != nullptr;
         if (has_credential)
             lister->visited[node->number] = true;
     }
@@ -304,7 +304,7 @@ static void mark_plain_subject(struct selector *selector, const struct fc_stmt_n
     mark_node(selector, node, STANDS_ALONE);
     mark_node(selector, node, REACHED);
     for (const struct fc_stmt_property *each = node->properties; each; each = each->next)
-        for (const struct fc_stmt_value *value = is_listing(each) ? each->values : NULL; value;
+        for (const struct fc_stmt_value *value = is_listing(each) ? each->values : nullptr; value;
              value = value->next)
             if (value->node && has_dcat_class(value->node))
                 mark_plain_subject(selector, value->node, level + 1);

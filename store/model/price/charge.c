@@ -11,13 +11,13 @@ enum { DAY_MS = 24 * 60 * 60 * 1000 };
 
 const char *fc_charge_type_name(enum fc_charge_type type)
 {
-    static const char *const names[] = {NULL, "once", "recurring", "usage"};
+    static const char *const names[] = {nullptr, "once", "recurring", "usage"};
     return names[type];
 }
 
 const char *fc_tax_name(enum fc_tax tax)
 {
-    static const char *const names[] = {NULL, "excluded", "included"};
+    static const char *const names[] = {nullptr, "excluded", "included"};
     return names[tax];
 }
 
@@ -54,13 +54,13 @@ int fc_price_compare_texts(const char *a, const char *b)
 {
     if (a && b)
         return strcmp(a, b);
-    return FC_PRICE_ORDER(a == NULL, b == NULL);
+    return FC_PRICE_ORDER(a == nullptr, b == nullptr);
 }
 
 int fc_charge_compare_kinds(const struct fc_charge *a, const struct fc_charge *b)
 {
     if (!a->amount != !b->amount)
-        return FC_PRICE_ORDER(a->amount == NULL, b->amount == NULL);
+        return FC_PRICE_ORDER(a->amount == nullptr, b->amount == nullptr);
     if (a->role != b->role)
         return (int)a->role - (int)b->role;
     if (a->type != b->type)
@@ -107,7 +107,7 @@ static void read_amounts(struct fc_charge *charge)
     }
     charge->is_from = charge->max_value > charge->value;
     if (!charge->is_from)
-        charge->max_amount = NULL;
+        charge->max_amount = nullptr;
 }
 
 static const char *currency_code(const char *text)
@@ -142,7 +142,7 @@ bool fc_charge_complete(struct fc_arena *arena, struct fc_charge *charge)
     charge->has_stated_type = charge->type != FC_CHARGE_UNSTATED;
     if (!charge->has_stated_type)
         charge->type = implied_type(parts);
-    charge->period = parts->is_fractional ? NULL : parts->period;
+    charge->period = parts->is_fractional ? nullptr : parts->period;
     charge->per = fc_price_unit_comparable(parts);
 
     /* One measure or user gets its standard name. Anything else stays as written. */
@@ -152,7 +152,7 @@ bool fc_charge_complete(struct fc_arena *arena, struct fc_charge *charge)
         charge->unit = parts->term->code;
     } else if (parts->counted.len > 0 && !fc_price_term_is_in(parts->term, "type")) {
         charge->unit = fc_arena_copy(arena, parts->counted);
-        return charge->unit != NULL;
+        return charge->unit != nullptr;
     }
     return true;
 }

@@ -4,13 +4,13 @@
 #include <strings.h>
 
 /* Changing this list changes the index (FC_INDEX_LAYOUT). */
-static const char *const codes[] = {NULL,  "EUR", "ALL", "AUD", "BAM", "BGN", "BRL", "CAD",
-                                    "CHF", "CNY", "CZK", "DKK", "GBP", "HUF", "ILS", "INR",
-                                    "ISK", "JPY", "MDL", "MKD", "NOK", "PLN", "RON", "RSD",
-                                    "SEK", "SGD", "TRY", "UAH", "USD", "ZAR"};
+static const char *const codes[] = {nullptr, "EUR", "ALL", "AUD", "BAM", "BGN", "BRL", "CAD",
+                                    "CHF",   "CNY", "CZK", "DKK", "GBP", "HUF", "ILS", "INR",
+                                    "ISK",   "JPY", "MDL", "MKD", "NOK", "PLN", "RON", "RSD",
+                                    "SEK",   "SGD", "TRY", "UAH", "USD", "ZAR"};
 
 enum { CODES = sizeof codes / sizeof codes[0] };
-_Static_assert((int)CODES <= (int)FC_CURRENCIES_MAX, "a rank, or the next one, fits in five bits");
+static_assert((int)CODES <= (int)FC_CURRENCIES_MAX, "a rank, or the next one, fits in five bits");
 
 unsigned fc_currency_rank(const char *code)
 {
@@ -22,5 +22,5 @@ unsigned fc_currency_rank(const char *code)
 
 const char *fc_currency_of_rank(unsigned rank)
 {
-    return rank < CODES ? codes[rank] : NULL;
+    return rank < CODES ? codes[rank] : nullptr;
 }

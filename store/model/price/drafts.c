@@ -46,7 +46,7 @@ static int compare_periods(const struct fc_plan_draft *a, const struct fc_plan_d
     if (order == 0)
         order = FC_PRICE_ORDER(a->days.last, b->days.last);
     if (order == 0)
-        order = FC_PRICE_ORDER(a->place == NULL, b->place == NULL);
+        order = FC_PRICE_ORDER(a->place == nullptr, b->place == nullptr);
     return order;
 }
 
@@ -91,7 +91,7 @@ static int compare_plans(const void *left, const void *right)
     const struct ranked_plan *a = left, *b = right;
     int order = FC_PRICE_ORDER(!a->is_free, !b->is_free);
     if (order == 0)
-        order = FC_PRICE_ORDER(a->main.charge == NULL, b->main.charge == NULL);
+        order = FC_PRICE_ORDER(a->main.charge == nullptr, b->main.charge == nullptr);
     if (order == 0 && a->main.charge && b->main.charge) {
         order = FC_PRICE_ORDER(a->main.rank, b->main.rank);
         if (order == 0)
@@ -107,7 +107,7 @@ static int compare_plans(const void *left, const void *right)
 struct fc_price_plans fc_plan_drafts_join(struct fc_pricing *pricing, struct fc_plan_drafts drafts)
 {
     if (drafts.count == 0)
-        return (struct fc_price_plans){0};
+        return (struct fc_price_plans){};
     join_periods(&drafts);
     qsort(drafts.items, drafts.count, sizeof *drafts.items, compare_by_period);
     struct ranked_plan *ranked = fc_pricing_alloc(pricing, drafts.count, sizeof *ranked);
@@ -115,7 +115,7 @@ struct fc_price_plans fc_plan_drafts_join(struct fc_pricing *pricing, struct fc_
     const char **places = (const char **)fc_pricing_alloc(pricing, drafts.count, sizeof *places);
     uint32_t count = 0;
     if (!ranked || !plans || !places)
-        return (struct fc_price_plans){0};
+        return (struct fc_price_plans){};
 
     /* Drafts that differ only in their place are now neighbours, so a plan's places are a slice of
      * `places`. */

@@ -106,7 +106,7 @@ static bool has_default(struct grouping *grouping, struct fc_plan_draft draft,
 {
     for (uint32_t i = 0; i < draft.count && draft.charges[i]->origin.is_loose; i++)
         if (count_values(draft.charges[i], dimension) == 0 &&
-            has_rival(grouping, draft, draft.charges[i], dimension, NULL))
+            has_rival(grouping, draft, draft.charges[i], dimension, nullptr))
             return true;
     return false;
 }
@@ -116,7 +116,7 @@ static bool has_default(struct grouping *grouping, struct fc_plan_draft draft,
 static bool is_split_by(struct grouping *grouping, struct fc_plan_draft draft,
                         enum dimension dimension)
 {
-    const struct fc_charge *first = NULL;
+    const struct fc_charge *first = nullptr;
     for (uint32_t i = 0; i < draft.count; i++) {
         const struct fc_charge *charge = draft.charges[i];
         if (count_values(charge, dimension) == 0)
@@ -126,7 +126,7 @@ static bool is_split_by(struct grouping *grouping, struct fc_plan_draft draft,
         if (!first)
             first = charge;
         if (!has_value(grouping, charge, dimension, value_at(first, dimension, 0)) &&
-            has_rival(grouping, draft, charge, dimension, NULL))
+            has_rival(grouping, draft, charge, dimension, nullptr))
             return true;
     }
     /* All rivals agree, except perhaps one that states no term, as A beside C. */
@@ -230,7 +230,7 @@ static void split(struct grouping *grouping, struct fc_plan_draft draft, enum di
         }
     }
     if (has_default(grouping, draft, dimension))
-        split_for_value(grouping, draft, dimension, NULL);
+        split_for_value(grouping, draft, dimension, nullptr);
 }
 
 /* Selects the charges that are valid in a period. A list price is left out if another price of its

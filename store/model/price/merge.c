@@ -178,14 +178,14 @@ static void merge_tiers(struct fc_pricing *pricing, struct entry *run, uint32_t 
     }
     /* The first tier's name, such as "Free allowance", does not describe the whole charge. */
     if (count > 1)
-        first->name = NULL;
+        first->name = nullptr;
     if (count > 1 && run[0].pool == LONE_CHARGES)
-        first->origin.plan_name = NULL;
+        first->origin.plan_name = nullptr;
     first->conditions.band.to = tiers[count - 1].to;
     settle_months(first);
 
     if (count == 1 && covers_everything(&first->conditions.band)) {
-        first->conditions.band = (struct fc_price_band){0};
+        first->conditions.band = (struct fc_price_band){};
         return;
     }
     first->tiers = tiers;

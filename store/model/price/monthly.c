@@ -87,7 +87,7 @@ static void keep_shortest_commitment(struct candidate *candidates, uint32_t coun
 /* The candidates are sorted, so the first at each place is its best. */
 static struct fc_monthly dearest_place(const struct candidate *candidates, uint32_t count)
 {
-    struct fc_monthly dearest = {0};
+    struct fc_monthly dearest = {};
     bool has_unpriced_place = false, has_price_elsewhere = false, prices_differ = false;
     for (uint32_t i = 0; i < count; i++) {
         const struct candidate *best = &candidates[i];
@@ -95,7 +95,7 @@ static struct fc_monthly dearest_place(const struct candidate *candidates, uint3
             continue;
         /* This place has a price of its own, so a plan for all places cannot stand in for it. */
         if (best->standing == NOT_UNDERSTOOD && best->place)
-            return (struct fc_monthly){0};
+            return (struct fc_monthly){};
         has_unpriced_place |= best->standing == WITHOUT_COST && best->place;
         if (best->standing != ELIGIBLE)
             continue;
@@ -108,7 +108,7 @@ static struct fc_monthly dearest_place(const struct candidate *candidates, uint3
         dearest.assumptions |= 1U << FC_ASSUMES_DEAREST_PLACE;
     /* A place without a cost may be the dearest, unless a plan for all places applies there. */
     if (has_unpriced_place && !has_price_elsewhere)
-        return (struct fc_monthly){0};
+        return (struct fc_monthly){};
     return dearest;
 }
 
@@ -137,7 +137,7 @@ struct fc_monthly fc_price_monthly(struct fc_pricing *pricing, struct fc_price_p
     struct fc_monthly *cost = fc_pricing_alloc(pricing, plan_count, sizeof *cost);
     struct candidate *candidates = fc_pricing_alloc(pricing, capacity, sizeof *candidates);
     if (!cost || !candidates)
-        return (struct fc_monthly){0};
+        return (struct fc_monthly){};
 
     for (uint32_t i = 0; i < plans.count; i++) {
         const struct fc_price_plan *plan = &plans.items[i];

@@ -20,7 +20,7 @@ static void put_charge(struct fc_json *json, const struct fc_charge *charge)
                                 charge->parts.periods <= 1;
     const bool is_open_range = charge->is_from && !charge->max_amount;
     /* A unit with a number, such as "100 GB/month", is shown as it was written. */
-    const char *unit = charge->written_unit, *period = NULL;
+    const char *unit = charge->written_unit, *period = nullptr;
     if (has_plain_unit) {
         unit = charge->unit;
         period = charge->period;
@@ -42,7 +42,7 @@ static void put_charge(struct fc_json *json, const struct fc_charge *charge)
             len += (size_t)snprintf(text + len, sizeof text - len, "%s%.*s%s", parts[i].before,
                                     (int)part.len, (const char *)part.data, parts[i].after);
     }
-    fc_json_span(json, NULL, fc_span(text, len));
+    fc_json_span(json, nullptr, fc_span(text, len));
 }
 
 static void put_excluded(struct fc_json *json, const struct fc_monthly *monthly)
@@ -53,16 +53,16 @@ static void put_excluded(struct fc_json *json, const struct fc_monthly *monthly)
     if (monthly->min_term_months > 1) {
         (void)snprintf(text, sizeof text, "a minimum term of %u months",
                        (unsigned)monthly->min_term_months);
-        fc_json_text(json, NULL, text);
+        fc_json_text(json, nullptr, text);
     }
     if (monthly->lacks_disk)
-        fc_json_text(json, NULL, "no disk included");
+        fc_json_text(json, nullptr, "no disk included");
     for (uint32_t i = 0; monthly->plan && i < monthly->plan->count; i++)
         if (fc_monthly_excludes(monthly, monthly->plan->charges[i]) && count++ < ITEMS_SHOWN)
             put_charge(json, monthly->plan->charges[i]);
     if (count > ITEMS_SHOWN) {
         (void)snprintf(text, sizeof text, "%u more charges", count - ITEMS_SHOWN);
-        fc_json_text(json, NULL, text);
+        fc_json_text(json, nullptr, text);
     }
     fc_json_end(json);
 }
@@ -75,7 +75,7 @@ static void put_plan(struct fc_json *json, const struct fc_price_plan *plan)
         return;
     fc_json_array(json, "places");
     for (uint32_t i = 0; i < plan->places.count && i < ITEMS_SHOWN; i++)
-        fc_json_span(json, NULL, shortened(plan->places.items[i]));
+        fc_json_span(json, nullptr, shortened(plan->places.items[i]));
     fc_json_end(json);
 }
 
@@ -97,7 +97,7 @@ void fc_monthly_json(struct fc_json *json, const char *key, const struct fc_mont
     fc_json_array(json, "assumes");
     for (unsigned i = 0; i < FC_ASSUMPTIONS; i++)
         if (monthly->assumptions >> i & 1)
-            fc_json_text(json, NULL, assumptions[i]);
+            fc_json_text(json, nullptr, assumptions[i]);
     fc_json_end(json);
     put_excluded(json, monthly);
     fc_json_end(json);

@@ -29,7 +29,7 @@ static bool has_ordinary_plan(struct fc_price_plans plans, int32_t day)
 static void update_lowest_sums(struct fc_price_period *period, const struct fc_price_plan *plan)
 {
     const char *currency = period->main_charge->currency ? period->main_charge->currency : "";
-    double sums[FC_PRICE_UNITS] = {0};
+    double sums[FC_PRICE_UNITS] = {};
     bool has_unit[FC_PRICE_UNITS] = {false};
     for (uint32_t i = 0; i < plan->count; i++) {
         const struct fc_charge *charge = plan->charges[i];
@@ -106,10 +106,10 @@ struct fc_price_periods fc_price_form_periods(struct fc_pricing *pricing,
     }
     /* The work for the first period was spent when the plans were formed. */
     if (plans.count == 0 || !fc_pricing_spend(pricing, cuts.count * work))
-        return (struct fc_price_periods){0};
+        return (struct fc_price_periods){};
     struct fc_price_period *periods = fc_pricing_alloc(pricing, cuts.count + 1, sizeof *periods);
     if (!periods)
-        return (struct fc_price_periods){0};
+        return (struct fc_price_periods){};
     for (uint32_t i = 0; i <= cuts.count; i++)
         periods[i] = price_period(pricing, plans, fc_price_cuts_period(&cuts, i));
     return (struct fc_price_periods){periods, cuts.count + 1};

@@ -158,7 +158,7 @@ struct fc_main_charge fc_price_plan_main_charge(const struct fc_price_plan *plan
 {
     const enum rank_base base = rank_base_of(plan);
     const bool is_known = base != IN_INCOMPLETE_PLAN;
-    struct fc_main_charge best = {0};
+    struct fc_main_charge best = {};
     for (uint32_t i = 0; i < plan->count; i++) {
         const struct fc_charge *charge = plan->charges[i];
         /* A zero would mislead if the plan's other amounts are unknown. */

@@ -112,7 +112,7 @@ static unsigned assumptions_of(const struct fc_charge *charge, enum purpose purp
         [FC_ASSUMES_USER] = fc_price_term_is(charge->parts.term, "user"),
         [FC_ASSUMES_SETUP_FEE] = purpose == SETUP,
         [FC_ASSUMES_HIGHEST_RATE] = charge->tier_count > 1,
-        [FC_ASSUMES_UPPER_END] = charge->max_amount != NULL,
+        [FC_ASSUMES_UPPER_END] = charge->max_amount != nullptr,
     };
     unsigned bits = 0;
     for (unsigned i = 0; i < FC_ASSUMPTIONS; i++)
@@ -192,7 +192,7 @@ static bool is_representative(const struct sum *sum, const struct fc_price_plan 
         return false;
     if (fc_price_plan_is_trial(plan))
         return false;
-    const bool has_cost = sum->monthly.currency != NULL;
+    const bool has_cost = sum->monthly.currency != nullptr;
     if (!has_cost)
         return fc_price_plan_is_free(plan);
     return sum->has_running; /* a set-up fee alone is no monthly cost */
@@ -214,16 +214,16 @@ struct fc_monthly fc_monthly_of_plan(const struct fc_price_plan *plan, bool sell
     const double largest = 1e10;
     /* A machine that may be taken back gives no month of continuous use. */
     if (fc_price_plan_is_interruptible(plan))
-        return (struct fc_monthly){0};
+        return (struct fc_monthly){};
     struct sum sum = {.monthly = {.plan = plan,
                                   .min_term_months = fc_price_plan_min_term(plan),
                                   .counts_storage = sells_storage || !has_price_for_time(plan)}};
     for (uint32_t i = 0; i < plan->count; i++)
         if (fc_charge_is_due(plan->charges[i]) && !add_charge(&sum, plan->charges[i]))
-            return (struct fc_monthly){0};
+            return (struct fc_monthly){};
 
     if (!is_representative(&sum, plan))
-        return (struct fc_monthly){0};
+        return (struct fc_monthly){};
     const bool is_free = !sum.monthly.currency;
     const double amount = sum.per_month + (sum.once / MONTHS_PER_YEAR);
     sum.monthly.is_known = amount < largest && (is_free || amount > 0);

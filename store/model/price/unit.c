@@ -85,14 +85,14 @@ static struct period read_duration(struct fc_span text)
     } dates = {"P", "ymwd", {"year", "month", "week", "day"}},
       times = {"PT", "hms", {"hour", "minute", "second"}};
     if (text.len < 3 || !fc_ascii_begins(text, dates.prefix))
-        return (struct period){0};
+        return (struct period){};
     const struct duration_form *form = fc_ascii_begins(text, times.prefix) ? &times : &dates;
     const size_t prefix_len = strlen(form->prefix);
     const char *letter = strchr(form->letters, text.data[text.len - 1] | 0x20); /* in lower case */
     const double count =
         read_period_count(fc_span(text.data + prefix_len, text.len - prefix_len - 1));
     if (!letter || count == 0)
-        return (struct period){0};
+        return (struct period){};
     return (struct period){form->names[letter - form->letters], count};
 }
 
@@ -108,7 +108,7 @@ static struct period take_period(struct fc_span *text)
     }
     const struct fc_code *term = find_term(word);
     if (!fc_price_term_is_in(term, "period"))
-        return (struct period){0};
+        return (struct period){};
     *text = rest;
     const double count = read_period_count(take_last_word(&rest));
     if (count == 0)
@@ -119,8 +119,8 @@ static struct period take_period(struct fc_span *text)
 
 static bool is_preposition(struct fc_span word)
 {
-    static const char *const words[] = {"per", "pro", "par", "por", "je", "a",
-                                        "al",  "and", "und", "et",  NULL};
+    static const char *const words[] = {"per", "pro", "par", "por", "je",   "a",
+                                        "al",  "and", "und", "et",  nullptr};
     return fc_ascii_is_one_of(word, words);
 }
 

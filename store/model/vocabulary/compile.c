@@ -6,7 +6,7 @@
 #include "store/model/vocabulary/tables.h"
 
 #define ADDRESS(name) &fc_vocabulary_##name,
-static const struct fc_vocabulary *const vocabularies[] = {FC_VOCABULARIES(ADDRESS) NULL};
+static const struct fc_vocabulary *const vocabularies[] = {FC_VOCABULARIES(ADDRESS) nullptr};
 #undef ADDRESS
 
 struct table {
@@ -61,7 +61,7 @@ static void write_namespaces(FILE *out, size_t vocabulary)
 
 int main(int argc, char **argv)
 {
-    struct table table = {.out = argc == 2 ? fopen(argv[1], "w") : NULL};
+    struct table table = {.out = argc == 2 ? fopen(argv[1], "w") : nullptr};
     if (!table.out) {
         fputs("usage: fc-vocabularies OUTPUT.c\n", stderr);
         return 1;

@@ -18,7 +18,7 @@ enum { VOCABULARIES = sizeof vocabularies / sizeof vocabularies[0], FALLBACK = V
 
 const struct fc_vocabulary *fc_vocabulary_at(size_t number)
 {
-    return number < VOCABULARIES ? vocabularies[number] : NULL;
+    return number < VOCABULARIES ? vocabularies[number] : nullptr;
 }
 
 /* Whether the names are equal, ignoring case, "_" and "-". */
@@ -98,7 +98,7 @@ static const struct fc_vocabulary_slot *find_best_match(const struct fc_stmt_nam
     size_t len = strlen(name->local);
     uint32_t hash = fc_vocabulary_hash(name->local, len, is_class);
     unsigned vocabulary = VOCABULARIES; /* not known yet; looked up at the first candidate */
-    const struct fc_vocabulary_slot *found = NULL;
+    const struct fc_vocabulary_slot *found = nullptr;
     enum match best = NO_MATCH;
     for (size_t at = fc_vocabulary_first_slot(hash); fc_vocabulary_slots[at].name && best != OWN;
          at = (at + 1) % FC_VOCABULARY_SLOTS) {

@@ -88,7 +88,7 @@ static void put_value(struct fc_buf *out, struct fc_span value, struct fc_span n
 /* Appends the @container member for an option such as "+@set" or "+@graph,@id". */
 static void put_container(struct fc_buf *out, struct fc_span option)
 {
-    bool is_array = memchr(option.data, ',', option.len) != NULL;
+    bool is_array = memchr(option.data, ',', option.len) != nullptr;
     fc_buf_text(out, is_array ? "\"@container\":[" : "\"@container\":");
     for (size_t at = 1, end; at < option.len; at = end + 1) {
         end = at;
@@ -103,7 +103,7 @@ static void put_container(struct fc_buf *out, struct fc_span option)
 /* Appends the member for one option of a term: "+CONTAINER", "@key=value", or else its type. */
 static void put_option(struct fc_buf *out, struct fc_span option, struct fc_span name)
 {
-    const uint8_t *equal = option.data[0] == '@' ? memchr(option.data, '=', option.len) : NULL;
+    const uint8_t *equal = option.data[0] == '@' ? memchr(option.data, '=', option.len) : nullptr;
     size_t len = equal ? (size_t)(equal - option.data) : 0;
     if (option.data[0] == '+') {
         put_container(out, option);
@@ -230,10 +230,10 @@ static struct fc_span find_rows(struct fc_span url, bool exact_only)
             pattern = fc_span(pattern.data + 1, pattern.len - 1);
         if (offset.data[0] == '#' || (approximate && exact_only) || !glob_matches(pattern, url))
             continue;
-        const uint8_t *rows = body + 2 + strtoul((const char *)offset.data, NULL, 10);
+        const uint8_t *rows = body + 2 + strtoul((const char *)offset.data, nullptr, 10);
         return fc_span(rows, (size_t)(fc_contexts_last - rows));
     }
-    return fc_span(NULL, 0);
+    return fc_span(nullptr, 0);
 }
 
 enum fc_err fc_contexts_find_built_in(struct fc_span url, bool exact_only, struct fc_buf *out)

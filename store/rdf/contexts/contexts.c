@@ -17,7 +17,7 @@ static struct fc_span path_of(struct fc_span url)
         if (fc_span_begins(url, fc_span_str(schemes[i])))
             path = fc_span(url.data + strlen(schemes[i]), url.len - strlen(schemes[i]));
 
-    const uint8_t *fragment = path.len ? memchr(path.data, '#', path.len) : NULL;
+    const uint8_t *fragment = path.len ? memchr(path.data, '#', path.len) : nullptr;
     if (fragment)
         path.len = (size_t)(fragment - path.data);
     while (path.len > 0 && path.data[path.len - 1] == '/')
@@ -72,7 +72,7 @@ enum fc_err fc_contexts_find(const struct fc_contexts *contexts, struct fc_span 
      * folder below selects the snapshot of the operator's contexts. */
     enum fc_err err = fc_contexts_find_built_in(url, false, out);
     if (err == FC_E_MISSING && contexts)
-        err = find_file(NULL, url, out);
+        err = find_file(nullptr, url, out);
     /* If the caller's folder is the operator's, its snapshot has just been searched. */
     if (err == FC_E_MISSING && contexts && contexts->folder && contexts->folder[0] &&
         !fc_contexts_snapshot_is_of(contexts->folder))
@@ -86,9 +86,9 @@ enum fc_err fc_contexts_find(const struct fc_contexts *contexts, struct fc_span 
  * FC_E_NOMEM. */
 static enum fc_err check_is_context(struct fc_span text)
 {
-    struct fc_arena arena = {0};
-    const struct fc_json_view *top = NULL;
-    enum fc_err err = fc_json_view_read(&arena, text, NULL, &top, NULL);
+    struct fc_arena arena = {};
+    const struct fc_json_view *top = nullptr;
+    enum fc_err err = fc_json_view_read(&arena, text, nullptr, &top, nullptr);
     const bool usable = err == FC_OK && fc_json_view_get(top, "@context");
     fc_arena_finish(&arena);
     return usable || err == FC_E_NOMEM ? err : FC_E_CORRUPT;
@@ -102,7 +102,7 @@ enum fc_err fc_contexts_find_for_proof(struct fc_span url, struct fc_buf *out, b
     if (err != FC_E_MISSING)
         return err;
 
-    err = find_file(NULL, url, out);
+    err = find_file(nullptr, url, out);
     if (err == FC_OK) {
         const size_t len = out->len - old_len;
         if (len > 0)

@@ -39,12 +39,12 @@ static void finish_snapshot(struct snapshot *snapshot)
     }
     free(snapshot->files);
     free(snapshot->folder);
-    *snapshot = (struct snapshot){0};
+    *snapshot = (struct snapshot){};
 }
 
 enum fc_err fc_contexts_read_file(const char *path, struct fc_buf *out)
 {
-    struct fc_buf bytes = {0}, decoded = {0};
+    struct fc_buf bytes = {}, decoded = {};
     struct fc_span text;
     enum fc_err err = fc_file_read(path, FC_CONTEXT_BYTES_MAX, &bytes);
     if (err == FC_OK)
@@ -61,7 +61,7 @@ enum fc_err fc_contexts_read_file(const char *path, struct fc_buf *out)
 /* Copies a file into the snapshot. A file that cannot be read is skipped without an error. */
 static enum fc_err add_file(struct snapshot *snapshot, const char *path)
 {
-    struct file file = {0};
+    struct file file = {};
     enum fc_err err = fc_contexts_read_file(path, &file.text);
     if (err != FC_OK) {
         fc_buf_finish(&file.text);
@@ -118,7 +118,7 @@ static uint32_t fingerprint_of(const struct snapshot *snapshot)
 {
     /* A hash chain over the files: parts[0] is the hash so far, parts[1] is the hash of a file's
      * path, and parts[2] is that of its contents. */
-    struct fc_hash parts[3] = {0};
+    struct fc_hash parts[3] = {};
     for (size_t i = 0; i < snapshot->count; i++) {
         parts[1] = fc_sha256(fc_span_str(snapshot->files[i].path));
         parts[2] = fc_sha256(fc_buf_span(&snapshot->files[i].text));
@@ -129,7 +129,7 @@ static uint32_t fingerprint_of(const struct snapshot *snapshot)
 
 enum fc_err fc_contexts_snapshot_take(const char *folder)
 {
-    struct snapshot next = {0};
+    struct snapshot next = {};
     char path[PATH_BYTES];
     enum fc_err err = FC_OK;
     if (folder && folder[0] && strlen(folder) < sizeof path) {
@@ -167,7 +167,7 @@ enum fc_err fc_contexts_snapshot_read(const char *path, struct fc_buf *out)
 {
     const struct file wanted = {.path = (char *)(uintptr_t)path};
     pthread_mutex_lock(&mutex);
-    const struct file *file = NULL;
+    const struct file *file = nullptr;
     if (current.count > 0)
         file = bsearch(&wanted, current.files, current.count, sizeof wanted, compare_paths);
     if (file)

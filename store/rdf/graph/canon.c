@@ -67,7 +67,7 @@ static enum fc_err label_class(struct fc_canon_state *state, const uint32_t *nod
 {
     struct path_result *results = calloc(count, sizeof *results);
     /* uint32_t node indexes: those of each walk, one walk after another */
-    struct fc_buf visited = {0};
+    struct fc_buf visited = {};
     size_t result_count = 0;
     enum fc_err err = results ? FC_OK : FC_E_NOMEM;
 
@@ -204,7 +204,7 @@ enum fc_err fc_canon_write_nquads(const struct fc_rdf *rdf, enum fc_canon_hash h
         err = label_all_nodes(&state);
     if (err == FC_OK)
         /* Write all quads (NULL), with their canonical labels (FC_CANON_NONE). */
-        err = fc_canon_put_lines(&state, NULL, state.quad_count, FC_CANON_NONE, out);
+        err = fc_canon_put_lines(&state, nullptr, state.quad_count, FC_CANON_NONE, out);
     if (err == FC_OK && labels)
         err = list_labels(&state, labels);
     if (err == FC_E_BOUND)

@@ -121,7 +121,7 @@ static bool ensure_cache(struct fc_canon_state *state)
     while (state->related_slots < RELATED_SLOTS_MAX && state->related_slots / 8 < state->node_count)
         state->related_slots *= 2;
     state->related = calloc(state->related_slots, sizeof *state->related);
-    return state->related != NULL;
+    return state->related != nullptr;
 }
 
 /* Lists a node's blank neighbours, once per occurrence, sorted by related hash. The caller frees
@@ -139,7 +139,7 @@ static enum fc_err list_neighbours(struct fc_canon_state *state, uint32_t node_i
     /* Each of the node's statements has at most two other blank nodes. */
     *neighbours = ensure_cache(state)
                       ? malloc(((size_t)node->link_count * 2 + 1) * sizeof **neighbours)
-                      : NULL;
+                      : nullptr;
     if (!*neighbours)
         return FC_E_NOMEM;
     for (uint32_t i = 0; i < node->link_count && state->work <= state->work_max; i++) {
@@ -288,7 +288,7 @@ static enum fc_err choose_path(struct fc_canon_state *state, uint32_t parent,
                                struct fc_buf *hash_input)
 {
     /* `best_order` has the uint32_t indexes of the nodes that the best try labelled, in order. */
-    struct fc_buf best = {0}, path = {0}, best_order = {0};
+    struct fc_buf best = {}, path = {}, best_order = {};
     uint32_t issued_before = state->issued_count;
     enum fc_err err = FC_OK;
     /* If the best order is known, write its path straight to the output. `best` is still
@@ -339,8 +339,8 @@ static enum fc_err choose_path(struct fc_canon_state *state, uint32_t parent,
 enum fc_err fc_canon_hash_n_degree(struct fc_canon_state *state, uint32_t node_index,
                                    struct fc_canon_digest *out)
 {
-    struct neighbour *neighbours = NULL;
-    struct fc_buf hash_input = {0};
+    struct neighbour *neighbours = nullptr;
+    struct fc_buf hash_input = {};
     size_t count = 0, end;
     state->too_deep = state->depth >= FC_CANON_DEPTH_MAX;
     enum fc_err err =

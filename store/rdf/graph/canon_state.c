@@ -16,12 +16,12 @@ struct fc_canon_digest fc_canon_digest(struct fc_canon_state *state, struct fc_s
     unsigned len = 0;
     if (!state->algorithm)
         state->algorithm =
-            EVP_MD_fetch(NULL, state->hash == FC_CANON_SHA384 ? "SHA384" : "SHA256", NULL);
+            EVP_MD_fetch(nullptr, state->hash == FC_CANON_SHA384 ? "SHA384" : "SHA256", nullptr);
     if (!state->hasher)
         state->hasher = EVP_MD_CTX_new();
 
     bool ok = state->algorithm && state->hasher &&
-              EVP_DigestInit_ex2(state->hasher, state->algorithm, NULL) == 1 &&
+              EVP_DigestInit_ex2(state->hasher, state->algorithm, nullptr) == 1 &&
               EVP_DigestUpdate(state->hasher, bytes.data, bytes.len) == 1 &&
               EVP_DigestFinal_ex(state->hasher, hash, &len) == 1;
     state->failed = state->failed || !ok;

@@ -25,14 +25,14 @@ void fc_rdf_diagnostics_finish(struct fc_rdf_diagnostics *diagnostics)
             free(diagnostics->kept[kind][i].text);
             free(diagnostics->kept[kind][i].instead);
         }
-    *diagnostics = (struct fc_rdf_diagnostics){0};
+    *diagnostics = (struct fc_rdf_diagnostics){};
 }
 
 /* Formats a value for display: escapes invisible white space and truncates at a character boundary.
  * The caller frees the result. */
 static char *escape_value(struct fc_span text)
 {
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     for (size_t i = 0; i < text.len; i++) {
         uint8_t c = text.data[i];
         /* Never cut before a UTF-8 continuation byte, 10xxxxxx. */
@@ -53,7 +53,7 @@ static char *escape_value(struct fc_span text)
     if (!out.failed)
         return (char *)out.data;
     fc_buf_finish(&out);
-    return NULL;
+    return nullptr;
 }
 
 struct fc_rdf_diagnostic *fc_rdf_diagnostics_add(struct fc_rdf_diagnostics *diagnostics,
@@ -76,12 +76,12 @@ struct fc_rdf_diagnostic *fc_rdf_diagnostics_add(struct fc_rdf_diagnostics *diag
         if (diagnostic->file == diagnostics->file && strcmp(diagnostic->text, escaped) == 0) {
             diagnostic->count++;
             free(escaped);
-            return NULL;
+            return nullptr;
         }
     }
     diagnostics->omitted[kind]++;
     free(escaped);
-    return NULL;
+    return nullptr;
 }
 
 uint64_t fc_rdf_diagnostics_count_lossy(const struct fc_rdf_diagnostics *diagnostics)
@@ -160,7 +160,7 @@ void fc_rdf_diagnostics_json(struct fc_json *json, const struct fc_rdf_diagnosti
             char text[MESSAGE_BYTES];
             format_message((enum fc_rdf_diagnostic_kind)kind, diagnostic->text, diagnostic->instead,
                            text, sizeof text);
-            fc_json_object(json, NULL);
+            fc_json_object(json, nullptr);
             fc_json_text(json, "kind", kinds[kind].name);
             fc_json_bool(json, "note", !kinds[kind].lossy);
             fc_json_text(json, "file", diagnostic->file);
@@ -174,7 +174,7 @@ void fc_rdf_diagnostics_json(struct fc_json *json, const struct fc_rdf_diagnosti
             fc_json_end(json);
         }
         if (diagnostics->omitted[kind] > 0) {
-            fc_json_object(json, NULL);
+            fc_json_object(json, nullptr);
             fc_json_text(json, "kind", kinds[kind].name);
             fc_json_bool(json, "note", !kinds[kind].lossy);
             fc_json_text(json, "error", "more like these");

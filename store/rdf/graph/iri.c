@@ -58,7 +58,7 @@ static void append_path(struct fc_buf *out, struct fc_span path)
 /* Merges paths (section 5.2.3): the base's up to its last slash, then the reference. */
 static void append_merged(struct fc_buf *out, const struct fc_url *base, struct fc_span path)
 {
-    struct fc_buf merged = {0};
+    struct fc_buf merged = {};
     size_t len = base->path.len;
     while (len > 0 && base->path.data[len - 1] != '/')
         len--;
@@ -149,18 +149,18 @@ static bool contains_any(struct fc_span text, const char *characters)
 /* Returns the scheme that an email address or a "www." address lacks, or NULL for other text. */
 static const char *guess_scheme(struct fc_span text)
 {
-    const uint8_t *at_sign = text.len > 0 ? memchr(text.data, '@', text.len) : NULL;
+    const uint8_t *at_sign = text.len > 0 ? memchr(text.data, '@', text.len) : nullptr;
     struct fc_span domain =
         at_sign ? fc_span(at_sign + 1, text.len - (size_t)(at_sign + 1 - text.data)) : text;
     if (contains_any(text, " :<>\"") || !contains_any(domain, "."))
-        return NULL;
+        return nullptr;
     if (at_sign) {
         const bool is_email =
             at_sign > text.data && !contains_any(text, "/?#") && !contains_any(domain, "@");
-        return is_email ? "mailto:" : NULL;
+        return is_email ? "mailto:" : nullptr;
     }
     const bool is_www = text.len > 4 && strncasecmp((const char *)text.data, "www.", 4) == 0;
-    return is_www ? "http://" : NULL;
+    return is_www ? "http://" : nullptr;
 }
 
 bool fc_iri_add_missing_scheme(struct fc_span text, struct fc_buf *out)

@@ -16,7 +16,7 @@ static void put_escaped(struct fc_buf *out, struct fc_span text)
     for (const uint8_t *at = from; at < end; at++) {
         if (*at >= ' ' && *at != '"' && *at != '\\' && *at != 0x7f)
             continue;
-        const char *found = *at ? strchr(escaped, *at) : NULL;
+        const char *found = *at ? strchr(escaped, *at) : nullptr;
         char escape[8];
         snprintf(escape, sizeof escape, "\\u%04X", *at);
         if (found)
@@ -64,7 +64,7 @@ void fc_nquads_put_verbatim(struct fc_buf *out, const struct fc_rdf_term *term)
 void fc_nquads_put(struct fc_buf *out, const struct fc_rdf_term *term)
 {
     struct fc_rdf_term strict = *term;
-    struct fc_buf scratch = {0};
+    struct fc_buf scratch = {};
     (void)fc_rdf_term_strict(&strict, &scratch);
     fc_nquads_put_verbatim(out, &strict);
     out->failed = out->failed || scratch.failed;
@@ -123,10 +123,10 @@ static enum fc_err print_statement(const struct fc_rdf *rdf, const struct fc_rdf
 enum fc_err fc_nquads_print(struct fc_rdf *rdf, bool with_graphs, FILE *out)
 {
     size_t count, named_count;
-    enum fc_err err = fc_rdf_strict(rdf, NULL);
+    enum fc_err err = fc_rdf_strict(rdf, nullptr);
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     const struct fc_rdf_quad *named = fc_rdf_named(rdf, &named_count);
-    struct fc_buf line = {0};
+    struct fc_buf line = {};
     for (size_t i = 0; i < count && err == FC_OK; i++)
         err = print_statement(rdf, &triples[i], FC_RDF_NONE, &line, out);
     for (size_t i = 0; i < named_count && err == FC_OK; i++)

@@ -76,7 +76,7 @@ static bool group_by_subject(struct fc_rdf *rdf)
     size_t offset_bytes = (rdf->terms.count + 1) * sizeof(size_t);
     size_t triple_bytes = rdf->triple_cap * sizeof *rdf->triples;
     size_t *offsets = fc_spill_alloc(offset_bytes); /* where the next one of each subject goes */
-    struct fc_rdf_triple *grouped = offsets ? fc_spill_alloc(triple_bytes) : NULL;
+    struct fc_rdf_triple *grouped = offsets ? fc_spill_alloc(triple_bytes) : nullptr;
     for (size_t i = 0; i < rdf->triple_count && grouped; i++)
         offsets[rdf->triples[i].s + 1]++;
     for (size_t i = 1; i < rdf->terms.count && grouped; i++)
@@ -155,7 +155,7 @@ static bool sort_subjects_in_parallel(struct fc_rdf *rdf)
     size_t part_size = count / FC_THREAD_POOL_JOBS + 1;
     if (part_size < PART_STATEMENTS_MIN)
         part_size = PART_STATEMENTS_MIN;
-    struct fc_thread_pool *pool = NULL;
+    struct fc_thread_pool *pool = nullptr;
     struct part *parts = calloc(FC_THREAD_POOL_JOBS, sizeof *parts);
     bool started = parts && fc_thread_pool_create(&plan, &pool) == FC_OK;
     for (size_t i = 0, from = 0; started && from < count; i++) {
@@ -191,7 +191,7 @@ enum { SUBJECTS_PER_SLOT = 8 }; /* this many consecutive terms share an index sl
 static void free_index(struct fc_rdf *rdf)
 {
     fc_spill_free(rdf->starts, rdf->start_count * sizeof *rdf->starts);
-    rdf->starts = NULL;
+    rdf->starts = nullptr;
     rdf->start_count = rdf->placed = 0;
 }
 
@@ -263,7 +263,7 @@ const struct fc_rdf_triple *fc_rdf_of(const struct fc_rdf *rdf, fc_rdf_id s, siz
     *count = 0;
     if (s != FC_RDF_NONE)
         *count = lower_bound(rdf, (struct fc_rdf_triple){.s = s + 1}, 1) - first;
-    return *count ? &rdf->triples[first] : NULL;
+    return *count ? &rdf->triples[first] : nullptr;
 }
 
 /* Returns the first object that `s` has for the predicate, or FC_RDF_NONE. */

@@ -258,7 +258,7 @@ struct fc_span fc_language_strict(struct fc_span tag)
     static const char *const irregular[] = {
         "en-GB-oed", "i-ami", "i-bnn",     "i-default", "i-enochian", "i-hak",
         "i-klingon", "i-lux", "i-mingo",   "i-navajo",  "i-pwn",      "i-tao",
-        "i-tay",     "i-tsu", "sgn-BE-FR", "sgn-BE-NL", "sgn-CH-DE",  NULL};
+        "i-tay",     "i-tsu", "sgn-BE-FR", "sgn-BE-NL", "sgn-CH-DE",  nullptr};
     enum subtag last = START;
     size_t len = 0;
     for (size_t at = 0, end; at < tag.len && last != MALFORMED; at = end + 1) {
@@ -277,7 +277,7 @@ bool fc_rdf_term_strict(struct fc_rdf_term *term, struct fc_buf *scratch)
 {
     /* These datatypes are invalid without a language, so such a literal becomes a plain string. */
     static const char *const need_language[] = {FC_RDF_NS "langString", FC_RDF_NS "dirLangString",
-                                                NULL};
+                                                nullptr};
     const size_t before = term->text.len + term->datatype.len + term->language.len;
     if (term->kind == FC_RDF_IRI)
         term->text = fc_iri_strict(term->text, scratch);
@@ -334,8 +334,8 @@ enum fc_err fc_rdf_strict(struct fc_rdf *rdf, struct fc_rdf_diagnostics *diagnos
 {
     const fc_rdf_id count = fc_rdf_term_count(rdf);
     const struct fc_rdf_term too_long = fc_rdf_blank("too long");
-    fc_rdf_id *new_ids = NULL, dropped = FC_RDF_NONE;
-    struct fc_buf scratch = {0};
+    fc_rdf_id *new_ids = nullptr, dropped = FC_RDF_NONE;
+    struct fc_buf scratch = {};
     enum fc_err err = FC_OK;
 
     for (fc_rdf_id id = 0; id < count && err == FC_OK; id++) {

@@ -16,7 +16,6 @@
  * The dictionary of a graph that is extracted from a larger one can "borrow" terms: it points to
  * the parent dictionary's stored terms instead of copying them. */
 
-#include <stdalign.h>
 #include <string.h>
 
 #include "store/rdf/graph/characters.h"
@@ -114,7 +113,7 @@ static enum fc_err resize_table(struct fc_rdf_terms *terms, size_t cap)
 {
     /* Only the tags need to be zeroed, which fc_spill_alloc does and fc_spill_grow does not. */
     uint8_t *tags = fc_spill_alloc(cap * sizeof *tags);
-    fc_rdf_id *slots = tags ? fc_spill_grow(NULL, 0, cap * sizeof *slots) : NULL;
+    fc_rdf_id *slots = tags ? fc_spill_grow(nullptr, 0, cap * sizeof *slots) : nullptr;
     if (!slots) {
         fc_spill_free(tags, cap * sizeof *tags);
         return FC_E_NOMEM;
@@ -223,7 +222,7 @@ static void *allocate_term(struct fc_rdf_terms *terms, size_t size)
         terms->chunk_left = terms->chunk ? chunk_size : 0;
     }
     if (!terms->chunk)
-        return NULL;
+        return nullptr;
     terms->chunk += size;
     terms->chunk_left -= size;
     return terms->chunk - size;
@@ -237,7 +236,7 @@ static enum fc_err store_term(struct fc_rdf_terms *terms, const struct lookup *l
     size_t size = offsetof(struct fc_rdf_held, texts) + text.len + extra.len + 2;
     if (terms->count == FC_RDF_TERMS_MAX)
         return FC_E_BOUND;
-    struct fc_rdf_held *stored = NULL;
+    struct fc_rdf_held *stored = nullptr;
     /* fc_spill_room grows the list if it is full. */
     if (fc_spill_room(terms->list, terms->count, terms->cap))
         stored = allocate_term(terms, size);
@@ -278,7 +277,7 @@ enum fc_err fc_rdf_terms_empty(struct fc_rdf_terms *terms)
     enum { SLOTS_KEPT_MAX = 16 * SLOTS_MIN };
     fc_arena_finish(&terms->texts);
     terms->texts.source = &fc_spill_source;
-    terms->chunk = NULL;
+    terms->chunk = nullptr;
     terms->chunk_left = terms->count = 0;
     memset(terms->recent, 0, sizeof terms->recent);
 
@@ -333,7 +332,7 @@ static struct fc_rdf_recent *recent_slot(struct fc_rdf_terms *terms, struct fc_s
     return &terms->recent[((last_bytes_of(iri) + (uint32_t)iri.len) * 0x9e3779b1u) >> 24];
 }
 
-_Static_assert(FC_RDF_RECENT_SLOTS == 1 << 8, "eight bits are left");
+static_assert(FC_RDF_RECENT_SLOTS == 1 << 8, "eight bits are left");
 
 /* For a caller that remembers a term's id and uses it again without interning it. The use is still
  * charged to the text budget. Returns false if the budget is too small. */

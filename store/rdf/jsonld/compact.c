@@ -80,7 +80,7 @@ static bool is_implied_by_term(const struct fc_ld_context *context,
                                const struct active_property *property,
                                const struct fc_ld_item *item)
 {
-    static const struct fc_ld_term none = {0};
+    static const struct fc_ld_term none = {};
     const struct fc_ld_term *term = property->term ? property->term : &none;
     if (item->index.data && !(term->container & BIT(INDEX)))
         return false;
@@ -115,7 +115,7 @@ static enum fc_err compact_value(struct fc_ld *ld, struct fc_ld_context *context
     if (!object)
         return fc_ld_no_memory(ld);
     if (item->type.data) {
-        err = fc_ld_compact_iri(ld, context, item->type, NULL, FC_LD_USE_VOCAB, &type);
+        err = fc_ld_compact_iri(ld, context, item->type, nullptr, FC_LD_USE_VOCAB, &type);
         if (err == FC_OK)
             err = set_keyword(ld, context, object, FC_LD_AT_TYPE, fc_ld_out_text(ld, type));
     }
@@ -141,12 +141,12 @@ static enum fc_err compact_reference(struct fc_ld *ld, struct fc_ld_context *con
 {
     enum fc_ld_keyword type = property->term ? property->term->type.keyword : FC_LD_NO_KEYWORD;
     struct fc_span name;
-    *out = NULL;
+    *out = nullptr;
     const bool coerces_to_id = type == FC_LD_AT_ID || type == FC_LD_AT_VOCAB;
     const bool needs_index = item->index.data && !(container_of(property) & BIT(INDEX));
     if (!coerces_to_id || !item->id.data || needs_index)
         return FC_OK;
-    enum fc_err err = fc_ld_compact_iri(ld, context, item->id, NULL,
+    enum fc_err err = fc_ld_compact_iri(ld, context, item->id, nullptr,
                                         type == FC_LD_AT_VOCAB ? FC_LD_USE_VOCAB : 0, &name);
     if (err != FC_OK)
         return err;
@@ -161,7 +161,7 @@ static enum fc_err compact_reference(struct fc_ld *ld, struct fc_ld_context *con
 static void pop_first_string(struct fc_ld_out *object, struct fc_span name, struct fc_span *key)
 {
     struct fc_ld_out *member = fc_ld_out_get(object, name), *first = member;
-    *key = fc_span(NULL, 0);
+    *key = fc_span(nullptr, 0);
     if (member && member->kind == FC_LD_OUT_ARRAY)
         first = member->first;
     if (!first || (first->kind != FC_LD_OUT_TEXT &&
@@ -228,7 +228,7 @@ static enum fc_err ensure_nest_target(struct fc_ld *ld, struct fc_ld_context *co
     struct fc_span nest = property->term->nest;
     enum fc_err err = fc_ld_expand_key(ld, context, nest, fc_json_view_hash(nest), &symbol);
     if (err == FC_OK && symbol->iri.keyword != FC_LD_AT_NEST)
-        return fc_ld_fail(ld, FC_LD_NEST_VALUE, property->name, NULL,
+        return fc_ld_fail(ld, FC_LD_NEST_VALUE, property->name, nullptr,
                           "its @nest is not a term for @nest");
 
     *target = fc_ld_out_get(node, nest);
@@ -273,7 +273,7 @@ static enum fc_err extract_map_key(struct fc_ld *ld, struct fc_ld_context *conte
     unsigned container = container_of(property);
     struct fc_span name;
     enum fc_err err = FC_OK;
-    *key = fc_span(NULL, 0);
+    *key = fc_span(nullptr, 0);
     if (container & BIT(LANGUAGE)) {
         if (item->kind == FC_LD_VALUE)
             *key = item->language;
@@ -291,7 +291,7 @@ static enum fc_err extract_map_key(struct fc_ld *ld, struct fc_ld_context *conte
         struct fc_span index = property->term->index;
         err = fc_ld_expand_key(ld, context, index, fc_json_view_hash(index), &symbol);
         if (err == FC_OK)
-            err = fc_ld_compact_iri(ld, context, symbol->iri.text, NULL, FC_LD_USE_VOCAB, &name);
+            err = fc_ld_compact_iri(ld, context, symbol->iri.text, nullptr, FC_LD_USE_VOCAB, &name);
     } else {
         err = fc_ld_compact_keyword(ld, context, container & BIT(ID) ? FC_LD_AT_ID : FC_LD_AT_TYPE,
                                     &name);
@@ -343,13 +343,13 @@ static enum fc_err add_graph(struct fc_ld *ld, struct fc_ld_context *context,
     bool as_array = container & BIT(SET), is_simple = !graph->has_id;
     struct active_property inner = *property;
     struct fc_ld_out *value;
-    struct fc_span key = graph->index, id = is_simple ? fc_span(NULL, 0) : graph->id;
+    struct fc_span key = graph->index, id = is_simple ? fc_span(nullptr, 0) : graph->id;
     enum fc_err err = compact_items(ld, context, &inner, &graph->graph, &value);
     if (err != FC_OK)
         return err;
 
     if ((container & BIT(GRAPH)) && (container & BIT(ID))) {
-        err = fc_ld_compact_iri(ld, context, id, NULL, 0, &key);
+        err = fc_ld_compact_iri(ld, context, id, nullptr, 0, &key);
         if (err != FC_OK)
             return err;
         return add_to_map(ld, context, target, property, key, value);
@@ -369,7 +369,7 @@ static enum fc_err add_graph(struct fc_ld *ld, struct fc_ld_context *context,
     /* No graph container fits, so write an explicit graph object. */
     err = wrap_in_keyword(ld, context, FC_LD_AT_GRAPH, &value);
     if (err == FC_OK && id.data) {
-        err = fc_ld_compact_iri(ld, context, id, NULL, 0, &key);
+        err = fc_ld_compact_iri(ld, context, id, nullptr, 0, &key);
         if (err == FC_OK)
             err = set_keyword(ld, context, value, FC_LD_AT_ID, fc_ld_out_text(ld, key));
     }
@@ -443,7 +443,8 @@ static enum fc_err add_properties(struct fc_ld *ld, struct fc_ld_context *contex
         struct fc_ld_out *empty_array = fc_ld_out_new(ld, FC_LD_OUT_ARRAY);
         if (!empty_array)
             return fc_ld_no_memory(ld);
-        err = fc_ld_compact_iri(ld, context, expanded->iri, NULL, flags | FC_LD_USE_VOCAB, &name);
+        err =
+            fc_ld_compact_iri(ld, context, expanded->iri, nullptr, flags | FC_LD_USE_VOCAB, &name);
         if (err == FC_OK)
             err = fc_ld_out_add(ld, node, name, empty_array, true);
     }
@@ -494,7 +495,8 @@ static enum fc_err add_types(struct fc_ld *ld, struct fc_ld_context **context,
     enum fc_err err = FC_OK;
     count = 0;
     for (const struct fc_ld_name *type = types; type && err == FC_OK; type = type->next) {
-        err = fc_ld_compact_iri(ld, outer_context, type->iri, NULL, FC_LD_USE_VOCAB, &names[count]);
+        err = fc_ld_compact_iri(ld, outer_context, type->iri, nullptr, FC_LD_USE_VOCAB,
+                                &names[count]);
         struct fc_ld_out *text = fc_ld_out_text(ld, names[count++]);
         if (!text)
             return fc_ld_no_memory(ld);
@@ -531,7 +533,8 @@ static enum fc_err add_node_array(struct fc_ld *ld, struct fc_ld_context *contex
     struct fc_span alias;
     enum fc_err err = compact_items(ld, context, &property, items, &value);
     if (err == FC_OK)
-        err = fc_ld_compact_iri(ld, context, fc_span_str(keyword), NULL, FC_LD_USE_VOCAB, &alias);
+        err =
+            fc_ld_compact_iri(ld, context, fc_span_str(keyword), nullptr, FC_LD_USE_VOCAB, &alias);
     if (err == FC_OK)
         fc_ld_out_set(object, alias, value);
     return err;
@@ -550,7 +553,7 @@ static enum fc_err compact_node(struct fc_ld *ld, struct fc_ld_context *context,
     if (node->types)
         err = add_types(ld, &context, object, node->types);
     if (err == FC_OK && node->id.data && node->has_id) {
-        err = fc_ld_compact_iri(ld, context, node->id, NULL, 0, &id);
+        err = fc_ld_compact_iri(ld, context, node->id, nullptr, 0, &id);
         if (err == FC_OK)
             err = set_keyword(ld, context, object, FC_LD_AT_ID, fc_ld_out_text(ld, id));
     }
@@ -596,7 +599,7 @@ static enum fc_err compact_item(struct fc_ld *ld, struct fc_ld_context *context,
         return err;
     }
 
-    *out = NULL;
+    *out = nullptr;
     if (fc_ld_is_reference(item))
         err = compact_reference(ld, context, &property, item, out);
     if (err != FC_OK || *out)
@@ -608,7 +611,7 @@ static enum fc_err compact_item(struct fc_ld *ld, struct fc_ld_context *context,
 static enum fc_err compact_top(struct fc_ld *ld, struct fc_ld_context *context,
                                const struct fc_ld_items *items, struct fc_ld_out **out)
 {
-    const struct active_property top = {0};
+    const struct active_property top = {};
     enum fc_err err = compact_items(ld, context, &top, items, out);
     if (err != FC_OK || (*out)->kind != FC_LD_OUT_ARRAY)
         return err;
@@ -625,7 +628,7 @@ enum fc_err fc_ld_compact(struct fc_ld *ld, const struct fc_ld_items *items, str
 {
     struct fc_ld_context *active;
     struct fc_ld_out *top;
-    const struct fc_json_view *parsed = NULL; /* stays NULL if `context` is empty */
+    const struct fc_json_view *parsed = nullptr; /* stays NULL if `context` is empty */
     enum fc_err err = fc_ld_context_from_text(ld, context, &active, &parsed);
     if (err == FC_OK)
         err = compact_top(ld, active, items, &top);

@@ -60,7 +60,7 @@ static void find_common_language_and_type(const struct fc_ld_item *list, struct 
 {
     const struct fc_span none = fc_span_str("@none");
     char item_language_key[FC_LD_KEY_BYTES];
-    *language = *type = fc_span(NULL, 0);
+    *language = *type = fc_span(nullptr, 0);
     for (const struct fc_ld_item *item = list->list.first; item; item = item->next) {
         struct fc_span item_language = none, item_type = none;
         if (item->kind == FC_LD_VALUE) {
@@ -184,10 +184,11 @@ static enum fc_err rank_types_or_languages(struct fc_ld *ld, struct fc_ld_contex
      * term as the value. For other nodes, "@type": "@id" is preferred. */
     if (by_id && value && value->kind == FC_LD_NODE && value->has_id) {
         struct fc_span name;
-        enum fc_err err = fc_ld_compact_iri(ld, context, value->id, NULL, FC_LD_USE_VOCAB, &name);
+        enum fc_err err =
+            fc_ld_compact_iri(ld, context, value->id, nullptr, FC_LD_USE_VOCAB, &name);
         if (err != FC_OK)
             return err;
-        const struct fc_ld_term *term = NULL;
+        const struct fc_ld_term *term = nullptr;
         if (name.data)
             term = fc_ld_term_find(ld, context, name, fc_json_view_hash(name));
         is_term = term && fc_span_eq(term->iri.text, value->id);
@@ -205,7 +206,7 @@ static enum fc_err rank_types_or_languages(struct fc_ld *ld, struct fc_ld_contex
 
     /* For "de_rtl", the direction "_rtl" alone is the last resort. */
     const uint8_t *direction =
-        preferences->by == FC_LD_BY_LANGUAGE ? memchr(best.data, '_', best.len) : NULL;
+        preferences->by == FC_LD_BY_LANGUAGE ? memchr(best.data, '_', best.len) : nullptr;
     if (direction)
         prefer_type_or_language(preferences,
                                 fc_span(direction, best.len - (size_t)(direction - best.data)));
@@ -298,7 +299,7 @@ static enum fc_err check_scheme_is_no_prefix(struct fc_ld *ld, const struct fc_l
 
     const struct fc_ld_term *term = fc_ld_term_find(ld, context, scheme, fc_json_view_hash(scheme));
     if (term && term->prefix && !fc_ld_is_blank(iri))
-        return fc_ld_fail(ld, FC_LD_IRI_CONFUSED, iri, NULL,
+        return fc_ld_fail(ld, FC_LD_IRI_CONFUSED, iri, nullptr,
                           "the context defines a prefix with the same name as this IRI's scheme");
     return FC_OK;
 }
@@ -308,7 +309,7 @@ enum fc_err fc_ld_compact_iri(struct fc_ld *ld, struct fc_ld_context *context, s
 {
     const struct fc_ld_inverse *inverse;
     struct fc_span vocab = context->vocab;
-    *out = fc_span(NULL, 0);
+    *out = fc_span(nullptr, 0);
     if (!iri.data)
         return FC_OK;
 
@@ -328,7 +329,7 @@ enum fc_err fc_ld_compact_iri(struct fc_ld *ld, struct fc_ld_context *context, s
     }
 
     if (!fc_ld_keyword(iri))
-        err = shorten_by_prefix(ld, context, inverse, iri, value == NULL, out);
+        err = shorten_by_prefix(ld, context, inverse, iri, value == nullptr, out);
     if (err != FC_OK || out->data)
         return err;
 
@@ -341,5 +342,6 @@ enum fc_err fc_ld_compact_iri(struct fc_ld *ld, struct fc_ld_context *context, s
 enum fc_err fc_ld_compact_keyword(struct fc_ld *ld, struct fc_ld_context *context,
                                   enum fc_ld_keyword keyword, struct fc_span *out)
 {
-    return fc_ld_compact_iri(ld, context, fc_ld_keyword_text(keyword), NULL, FC_LD_USE_VOCAB, out);
+    return fc_ld_compact_iri(ld, context, fc_ld_keyword_text(keyword), nullptr, FC_LD_USE_VOCAB,
+                             out);
 }

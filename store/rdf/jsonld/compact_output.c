@@ -24,7 +24,7 @@ struct fc_ld_out *fc_ld_out_text(struct fc_ld *ld, struct fc_span text)
 
 struct fc_ld_out *fc_ld_out_get(const struct fc_ld_out *object, struct fc_span name)
 {
-    struct fc_ld_out *member = object->kind == FC_LD_OUT_OBJECT ? object->first : NULL;
+    struct fc_ld_out *member = object->kind == FC_LD_OUT_OBJECT ? object->first : nullptr;
     while (member && !fc_span_eq(member->name, name))
         member = member->next;
     return member;
@@ -32,7 +32,7 @@ struct fc_ld_out *fc_ld_out_get(const struct fc_ld_out *object, struct fc_span n
 
 void fc_ld_out_append(struct fc_ld_out *array, struct fc_ld_out *item)
 {
-    item->next = NULL;
+    item->next = nullptr;
     if (array->last)
         array->last->next = item;
     else
@@ -45,7 +45,7 @@ void fc_ld_out_remove(struct fc_ld_out *object, struct fc_span name)
 {
     struct fc_ld_out *member = object->first;
     /* Empty the object, and then append again the members that stay. */
-    object->first = object->last = NULL;
+    object->first = object->last = nullptr;
     object->count = 0;
     for (struct fc_ld_out *next; member; member = next) {
         next = member->next;
@@ -78,7 +78,7 @@ enum fc_err fc_ld_out_add(struct fc_ld *ld, struct fc_ld_out *object, struct fc_
     /* Make sure that the member exists and is an array. */
     if (!member || member->kind != FC_LD_OUT_ARRAY) {
         struct fc_ld_out *list = fc_ld_out_new(ld, FC_LD_OUT_ARRAY);
-        struct fc_ld_out *first = member ? fc_ld_alloc(ld, sizeof *first) : NULL;
+        struct fc_ld_out *first = member ? fc_ld_alloc(ld, sizeof *first) : nullptr;
         if (!list || (member && !first))
             return fc_ld_no_memory(ld);
         /* Turn the member into an array in place, so that it keeps its position. A copy of its old

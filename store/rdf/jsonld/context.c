@@ -73,7 +73,7 @@ static enum fc_err resolve_iri(struct fc_ld *ld, struct fc_span base, struct fc_
  * already building in the shared arena, or if `active` must later revert to a previous context. */
 static struct fc_ld_context *shared_twin_of(const struct fc_ld *ld, struct fc_ld_context *active)
 {
-    return ld->current_arena == &ld->arena && !active->previous ? active->shared_twin : NULL;
+    return ld->current_arena == &ld->arena && !active->previous ? active->shared_twin : nullptr;
 }
 
 /* Finds the result of applying `local`, which is identified by its address, to `active`. Sets
@@ -86,7 +86,7 @@ static enum fc_err find_cached(struct fc_ld *ld, const struct fc_ld_context *act
     uint64_t steps = 1;
     for (; cached && (cached->local != local || cached->flags != flags); steps++)
         cached = cached->next;
-    *context = cached ? cached->context : NULL;
+    *context = cached ? cached->context : nullptr;
     return fc_ld_spend(ld, steps);
 }
 
@@ -129,7 +129,7 @@ static enum fc_err skip_remote_context(struct fc_ld *ld, const struct fc_json_vi
                                       fc_span("", 0)};
     if (!fc_ld_is_lenient(ld))
         return err;
-    ld->error = (struct fc_ld_fault){0};
+    ld->error = (struct fc_ld_fault){};
     return ld->options.odd(ld->options.ctx, &warning);
 }
 
@@ -140,7 +140,7 @@ static enum fc_err apply_loaded(struct fc_ld *ld, struct fc_ld_context *active,
                                 const struct fc_ld_document *document, const struct params *params,
                                 struct fc_ld_context **result)
 {
-    struct fc_ld_context *shared = shared_twin_of(ld, active), *compiled = NULL;
+    struct fc_ld_context *shared = shared_twin_of(ld, active), *compiled = nullptr;
     enum fc_err err = FC_OK;
     if (shared)
         err = compile_shared(ld, shared, document->context, params, &compiled);
@@ -273,7 +273,7 @@ static enum fc_err set_base(struct fc_ld *ld, struct fc_ld_context *context,
                             const struct fc_json_view *base)
 {
     if (base->kind == FC_JSON_NULL) {
-        context->base = fc_span(NULL, 0);
+        context->base = fc_span(nullptr, 0);
         return FC_OK;
     }
     bool is_string = base->kind == FC_JSON_TEXT;
@@ -287,9 +287,9 @@ static enum fc_err set_base(struct fc_ld *ld, struct fc_ld_context *context,
 static enum fc_err set_vocab(struct fc_ld *ld, struct fc_ld_context *context,
                              const struct fc_json_view *vocab)
 {
-    struct fc_ld_iri iri = {0};
+    struct fc_ld_iri iri = {};
     if (vocab->kind == FC_JSON_NULL) {
-        context->vocab = fc_span(NULL, 0);
+        context->vocab = fc_span(nullptr, 0);
         return FC_OK;
     }
 
@@ -326,7 +326,7 @@ static enum fc_err set_language_and_direction(struct fc_ld *ld, struct fc_ld_con
     if (language && language->kind == FC_JSON_TEXT)
         context->language = language->text;
     else if (is_null(language))
-        context->language = fc_span(NULL, 0);
+        context->language = fc_span(nullptr, 0);
     else if (language)
         err = fc_ld_warn(ld, FC_LD_DEFAULT_LANGUAGE, language->name, language->at,
                          "expected a language tag or null: ignored");
@@ -446,7 +446,7 @@ static enum fc_err apply_object(struct fc_ld *ld, struct fc_ld_context *active,
     if (err == FC_OK)
         err = collect_entries(ld, context, local, &settings);
     if (params->remote)
-        settings.by_keyword[FC_LD_AT_BASE] = NULL; /* a remote context cannot set the base */
+        settings.by_keyword[FC_LD_AT_BASE] = nullptr; /* a remote context cannot set the base */
     if (err == FC_OK)
         err = apply_settings(ld, context, &settings);
 
@@ -575,9 +575,9 @@ enum fc_err fc_ld_context_from_text(struct fc_ld *ld, struct fc_span text,
     if (text.len == 0)
         return FC_OK;
 
-    err = fc_json_view_read(ld->current_arena, text, NULL, parsed, &error);
+    err = fc_json_view_read(ld->current_arena, text, nullptr, parsed, &error);
     if (err == FC_E_JSON)
-        return fc_ld_fail(ld, FC_LD_LOCAL_CONTEXT, fc_span_str("@context"), NULL, error.text);
+        return fc_ld_fail(ld, FC_LD_LOCAL_CONTEXT, fc_span_str("@context"), nullptr, error.text);
     if (err != FC_OK)
         return err;
     wrapped = fc_json_view_get(*parsed, "@context");

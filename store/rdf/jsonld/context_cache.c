@@ -36,8 +36,8 @@ static enum fc_err copy_view(struct fc_ld *ld, const struct fc_json_view *from,
     if (!to)
         return fc_ld_no_memory(ld);
     *to = *from;
-    to->next = NULL;
-    to->at = NULL; /* the copy has no position in a document */
+    to->next = nullptr;
+    to->at = nullptr; /* the copy has no position in a document */
     enum fc_err err = copy_text(ld, &to->name);
     to->name.len = from->name.len;
     if (from->kind == FC_JSON_ARRAY || from->kind == FC_JSON_OBJECT) {
@@ -63,7 +63,7 @@ static enum fc_err copy_view(struct fc_ld *ld, const struct fc_json_view *from,
 static enum fc_err add_to_cache(struct fc_ld *ld, struct fc_ld_context *active,
                                 const struct fc_ld_cached *key, const struct fc_ld_term *term)
 {
-    struct fc_json_view *copy = NULL;
+    struct fc_json_view *copy = nullptr;
     struct fc_ld_cached *cached = fc_ld_alloc(ld, sizeof *cached);
     if (!cached)
         return fc_ld_no_memory(ld);
@@ -78,7 +78,7 @@ static enum fc_err add_to_cache(struct fc_ld *ld, struct fc_ld_context *active,
     }
 
     /* While the context is applied, this list collects the URLs that cannot be loaded. */
-    ld->cache.unknown = NULL;
+    ld->cache.unknown = nullptr;
     if (err == FC_OK) {
         const struct fc_span base_url = term ? term->base_url : fc_span("", 0);
         err = fc_ld_context_apply(ld, active, cached->local, base_url, cached->flags,
@@ -167,7 +167,7 @@ enum fc_err fc_ld_cache_apply_embedded(struct fc_ld *ld, const struct fc_json_vi
             key.source = fc_span_str("null");
         else
             continue;
-        err = apply_cached(ld, &key, NULL, context);
+        err = apply_cached(ld, &key, nullptr, context);
     }
     return err;
 }

@@ -31,7 +31,7 @@ static enum fc_err expand_nodes(struct fc_ld_object *object, enum fc_ld_under un
                                 "contains a value that is not a node: ignored");
     for (struct fc_ld_item *item = result.items.first, *next; item && err == FC_OK; item = next) {
         next = item->next;
-        item->next = NULL;
+        item->next = nullptr;
         if (under == FC_LD_UNDER_NOTHING && item->kind != FC_LD_NODE)
             err = fc_ld_object_warn(object, FC_LD_INCLUDED_VALUE, member,
                                     "contains a value that is not a node: ignored");
@@ -73,7 +73,7 @@ static enum fc_err expand_reverse(struct fc_ld_object *object, const struct fc_j
         return err;
 
     /* A property that is reversed twice is an ordinary one. */
-    for (const struct fc_ld_property *property = inner->reverse ? inner->reverse->first : NULL;
+    for (const struct fc_ld_property *property = inner->reverse ? inner->reverse->first : nullptr;
          property && err == FC_OK; property = property->next) {
         struct fc_ld_property *forward;
         err = fc_ld_ensure_property(object->ld, &object->node.properties, property->iri,
@@ -144,7 +144,7 @@ static enum fc_err expand_map(struct fc_ld_object *object, const struct fc_json_
                                               .term = term,
                                               .from_map = true};
         struct fc_ld_place place;
-        struct fc_ld_result expanded = {0};
+        struct fc_ld_result expanded = {};
         struct fc_ld_symbol *symbol;
 
         /* A type's definition may carry a "scoped" context for nodes of that type. In a type map,
@@ -166,7 +166,7 @@ static enum fc_err expand_map(struct fc_ld_object *object, const struct fc_json_
         for (struct fc_ld_item *item = expanded.items.first, *next; item && err == FC_OK;
              item = next) {
             next = item->next;
-            item->next = NULL;
+            item->next = nullptr;
             err = fc_ld_apply_map_key(object->ld, object->context, term, member, &item);
             fc_ld_append(&out->items, item);
         }
@@ -225,7 +225,7 @@ enum fc_err fc_ld_object_expand_member(struct fc_ld_object *object,
 static enum fc_err expand_property(struct fc_ld_object *object, const struct fc_json_view *member,
                                    const struct fc_ld_symbol *symbol)
 {
-    struct fc_ld_result result = {0};
+    struct fc_ld_result result = {};
     struct fc_ld_property *property;
     enum fc_err err = fc_ld_object_expand_member(object, member, symbol->term, &result);
     if (err != FC_OK || result.is_null)
@@ -298,7 +298,7 @@ enum fc_err fc_ld_object_skip_undefined(struct fc_ld_object *object,
         err = fc_ld_expand_element(object->ld, &place, member, &result);
     for (struct fc_ld_item *item = result.items.first, *next; item && err == FC_OK; item = next) {
         next = item->next;
-        item->next = NULL;
+        item->next = nullptr;
         if (item->kind == FC_LD_NODE) {
             object->keywords |= FC_LD_BIT(FC_LD_AT_INCLUDED);
             fc_ld_append(&object->node.included, item);
@@ -397,7 +397,7 @@ static enum fc_err expand_scalar(struct fc_ld *ld, const struct fc_ld_place *pla
 {
     struct fc_ld_context *context = place->context;
     struct fc_ld_place here = *place;
-    *out = (struct fc_ld_result){0};
+    *out = (struct fc_ld_result){};
     if (place->under != FC_LD_UNDER_KEY) {
         out->is_null = true;
         return fc_ld_warn(ld, FC_LD_ALONE, fc_ld_display_name(value), value->at,
@@ -466,7 +466,7 @@ static enum fc_err expand_simple(struct fc_ld *ld, const struct fc_ld_place *pla
 {
     const struct fc_json_view *first = element->first;
     const bool is_reference = fc_ld_is_simple_reference(place->term, element);
-    *item = NULL;
+    *item = nullptr;
     if (!is_reference && !fc_ld_is_simple_string(place->term, element))
         return FC_OK;
 
@@ -479,7 +479,7 @@ static enum fc_err expand_simple(struct fc_ld *ld, const struct fc_ld_place *pla
         return FC_OK;
     }
 
-    struct fc_ld_iri iri = {0};
+    struct fc_ld_iri iri = {};
     enum fc_err err = fc_ld_expand_id(ld, place->context, first->text, first->at, 0, &iri);
     (*item)->has_id = true;
     (*item)->id = iri.text;
@@ -536,7 +536,7 @@ enum fc_err fc_ld_expand(struct fc_ld *ld, struct fc_span text, size_t *used,
                          const struct fc_ld_items **items)
 {
     const struct fc_json_view *top;
-    struct fc_ld_result result = {0};
+    struct fc_ld_result result = {};
     struct fc_ld_place place = {.under = FC_LD_UNDER_NOTHING};
     fc_ld_begin_document(ld, text);
     enum fc_err err = fc_ld_parse_json(ld, text, used, &top);

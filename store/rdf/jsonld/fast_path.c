@@ -189,10 +189,10 @@ static enum fc_err emit_scalar(const struct fc_ld_emitter *emitter,
 
     if (fc_ld_is_coerced_to_id(place->term, value)) {
         struct fc_ld_part node;
-        struct fc_span iri = {0};
+        struct fc_span iri = {};
         enum fc_err err =
             fc_ld_expand_reference(emitter->ld, place->context, place->term, value, &iri);
-        fc_ld_part_from_id(&node, iri, value->at, NULL);
+        fc_ld_part_from_id(&node, iri, value->at, nullptr);
         if (err != FC_OK)
             return err;
         return fc_ld_emit(emitter, parent->s, parent->p, &node);
@@ -221,6 +221,6 @@ static enum fc_err emit_value(const struct fc_ld_emitter *emitter, const struct 
 enum fc_err fc_ld_emit_directly(const struct fc_ld_emitter *emitter,
                                 const struct fc_ld_place *place, const struct fc_json_view *value)
 {
-    static const struct parent_link top_level = {NULL, NULL};
+    static const struct parent_link top_level = {nullptr, nullptr};
     return emit_value(emitter, &top_level, place, value);
 }

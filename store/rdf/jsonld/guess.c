@@ -12,7 +12,7 @@ static bool is_string_or_strings(const struct fc_json_view *value)
     const struct fc_json_view *item = value->first;
     while (item && item->kind == FC_JSON_TEXT)
         item = item->next;
-    return item == NULL;
+    return item == nullptr;
 }
 
 /* Whether the object has a key that is the keyword itself. With `with_aliases`, a key that the
@@ -84,7 +84,7 @@ static bool is_language(struct fc_span tag)
     if (len < 2 || (len < tag.len && !has_subtags))
         return false;
     return memcmp(needle, " id ", 4) != 0 &&
-           memmem(common_languages, sizeof common_languages - 1, needle, len + 2) != NULL;
+           memmem(common_languages, sizeof common_languages - 1, needle, len + 2) != nullptr;
 }
 
 static bool is_null_or_strings(const struct fc_json_view *member)

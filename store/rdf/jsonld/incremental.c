@@ -23,7 +23,7 @@ static const uint8_t *skip_space(const uint8_t *at, const uint8_t *end)
 static const uint8_t *skip_string(const uint8_t *at, const uint8_t *end)
 {
     at = fc_json_closing_quote(at, end);
-    return at < end ? at + 1 : NULL;
+    return at < end ? at + 1 : nullptr;
 }
 
 /* Skips an object or array by matching brackets only; other errors show when it is parsed. */
@@ -41,31 +41,31 @@ static const uint8_t *skip_brackets(const uint8_t *at, const uint8_t *end)
         else if (bracket == '}' && --depth == 0)
             return at;
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Skips an array of one or more objects. */
 static const uint8_t *skip_node_array(const uint8_t *at, const uint8_t *end)
 {
     if (at == end || *at != '[')
-        return NULL;
+        return nullptr;
     do {
         at = skip_space(at + 1, end); /* past the "[" or "," */
         if (at >= end || *at != '{')
-            return NULL;
+            return nullptr;
         at = skip_brackets(at, end);
         if (!at)
-            return NULL;
+            return nullptr;
         at = skip_space(at, end);
     } while (at < end && *at == ',');
-    return at < end && *at == ']' ? at + 1 : NULL;
+    return at < end && *at == ']' ? at + 1 : nullptr;
 }
 
 /* Returns a member's name and advances `*at` to its value. Sets `*at` to NULL on a syntax error. */
 static struct fc_span read_member_name(const uint8_t **at, const uint8_t *end)
 {
-    const uint8_t *start = *at, *after = NULL;
-    *at = NULL;
+    const uint8_t *start = *at, *after = nullptr;
+    *at = nullptr;
     if (start < end && *start == '"')
         after = skip_string(start, end);
     if (!after)
@@ -81,10 +81,10 @@ static struct fc_span read_member_name(const uint8_t **at, const uint8_t *end)
 static const uint8_t *skip_context(const uint8_t *at, const uint8_t *end)
 {
     if (at == end || (*at != '"' && *at != '{' && *at != '['))
-        return NULL;
+        return nullptr;
     const uint8_t *after = *at == '"' ? skip_string(at, end) : skip_brackets(at, end);
     bool escaped = after && *at == '"' && memchr(at, '\\', (size_t)(after - at));
-    return escaped ? NULL : after;
+    return escaped ? nullptr : after;
 }
 
 /* Skips an object that has only "@graph" and perhaps "@context", each once. Sets `progress->at` to
@@ -103,18 +103,18 @@ static const uint8_t *skip_graph_object(struct fc_ld_progress *progress, const u
             at = skip_context(value, end);
             progress->context = fc_span(value, at ? (size_t)(at - value) : 0);
         } else {
-            return NULL;
+            return nullptr;
         }
         if (!at)
-            return NULL;
+            return nullptr;
         at = skip_space(at, end);
     } while (at < end && *at == ',');
-    return progress->at && at < end && *at == '}' ? at + 1 : NULL;
+    return progress->at && at < end && *at == '}' ? at + 1 : nullptr;
 }
 
 void fc_ld_open(struct fc_ld *ld, struct fc_span text, size_t *used)
 {
-    const uint8_t *end = text.data + text.len, *at = skip_space(text.data, end), *after = NULL;
+    const uint8_t *end = text.data + text.len, *at = skip_space(text.data, end), *after = nullptr;
     struct fc_ld_progress progress = {.used = used};
     fc_ld_begin_document(ld, text);
     if (at < end && *at == '[') {
@@ -150,7 +150,7 @@ static enum fc_err build_context(struct fc_ld *ld, struct fc_ld_context **contex
     if (*text.data == '"')
         url.text = fc_span(text.data + 1, text.len - 2);
     else
-        err = fc_ld_parse_json(ld, text, NULL, &view);
+        err = fc_ld_parse_json(ld, text, nullptr, &view);
     if (err != FC_OK)
         return err;
     return fc_ld_context_apply(ld, *context, view, ld->options.base, 0, context);
@@ -162,14 +162,14 @@ static enum fc_err read_node(struct fc_ld *ld, const uint8_t **at, const struct 
     const uint8_t *end = ld->text.data + ld->text.len, *start = *at;
     size_t used;
     enum fc_err err = fc_json_view_read_validated(&ld->arena, fc_span(start, (size_t)(end - start)),
-                                                  &used, node, NULL);
+                                                  &used, node, nullptr);
     *at = start + used;
     if (err == FC_OK)
         return FC_OK;
 
     /* Parse the node again to report the error. fc_ld_open has checked that its brackets match. */
     const uint8_t *after = skip_brackets(start, end);
-    return fc_ld_parse_json(ld, fc_span(start, (size_t)(after - start)), NULL, node);
+    return fc_ld_parse_json(ld, fc_span(start, (size_t)(after - start)), nullptr, node);
 }
 
 /* Emits the statements of the next nodes, until they add up to a part or the array ends. */

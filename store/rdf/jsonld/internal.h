@@ -127,7 +127,7 @@ struct fc_ld {
 /* The warning callback, `options.odd`, selects lenient mode. */
 static inline bool fc_ld_is_lenient(const struct fc_ld *ld)
 {
-    return ld->options.odd != NULL;
+    return ld->options.odd != nullptr;
 }
 
 /* What fc_ld_cache_leave needs to undo fc_ld_cache_enter. */
@@ -168,7 +168,7 @@ enum fc_err fc_ld_parse_json(struct fc_ld *ld, struct fc_span text, size_t *used
 static inline void *fc_ld_alloc(struct fc_ld *ld, size_t size)
 {
     void *memory = fc_arena_alloc(ld->current_arena, size);
-    return memory ? memset(memory, 0, size) : NULL;
+    return memory ? memset(memory, 0, size) : nullptr;
 }
 
 /* Concatenates two strings in the current arena. With an empty `b`, this copies `a`. */

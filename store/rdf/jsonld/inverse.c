@@ -76,7 +76,7 @@ enum fc_err fc_ld_get_inverse(struct fc_ld *ld, struct fc_ld_context *context,
     if (context->inverse)
         return FC_OK;
 
-    size_t count = collect_terms(context, NULL), kept = 0;
+    size_t count = collect_terms(context, nullptr), kept = 0;
     struct fc_ld_inverse *inverse = fc_ld_alloc(ld, sizeof *inverse);
     struct fc_ld_candidate *list = fc_ld_alloc(ld, (count + 1) * sizeof *list);
     if (!inverse || !list)
@@ -154,7 +154,7 @@ const struct fc_ld_candidate *fc_ld_select_term(const struct fc_ld_context *cont
     struct fc_hash_probe probe =
         fc_hash_table_probe(&inverse->by_iri.index, fc_json_view_hash(iri));
     if (!fc_hash_probe_next(&probe))
-        return NULL;
+        return nullptr;
     const struct fc_ld_candidate *first = inverse->by_iri.items[probe.value];
     /* The best container wins, then the best type or language, and then the shortest term. */
     for (size_t c = 0; c < preferences->container_count; c++)
@@ -165,5 +165,5 @@ const struct fc_ld_candidate *fc_ld_select_term(const struct fc_ld_context *cont
                     fc_span_eq(expansion_of(candidate->term), iri) &&
                     term_matches(context, candidate->term, preferences->by, preferences->values[v]))
                     return candidate;
-    return NULL;
+    return nullptr;
 }

@@ -24,7 +24,7 @@ static const char *conventional_namespace(struct fc_span prefix, bool in_id)
     };
     if (in_id &&
         (fc_span_eq(prefix, fc_span_str("org")) || fc_span_eq(prefix, fc_span_str("time"))))
-        return NULL;
+        return nullptr;
     for (size_t i = 0; i < sizeof dataspaces / sizeof dataspaces[0]; i++)
         if (fc_span_eq(prefix, fc_span_str(dataspaces[i].prefix)))
             return dataspaces[i].ns;
@@ -76,7 +76,7 @@ static enum fc_err expand_prefixed(struct fc_ld *ld, const struct fc_ld_context 
 
     /* Lossless mode (lossless.h) also expands well-known prefixes that the context does not
      * define. */
-    const char *usual = ld->lossless && !term ? conventional_namespace(prefix, in_id) : NULL;
+    const char *usual = ld->lossless && !term ? conventional_namespace(prefix, in_id) : nullptr;
     if (usual)
         return fc_ld_concat(ld, fc_span_str(usual), suffix, &iri->text);
     if (fc_ld_is_iri(text))
@@ -183,7 +183,7 @@ enum fc_err fc_ld_resolve(struct fc_ld *ld, struct fc_span base, struct fc_span 
 static enum fc_err expand_without_vocab(struct fc_ld *ld, const struct fc_ld_context *context,
                                         struct fc_span text, struct fc_ld_iri *iri)
 {
-    const struct fc_ld_term *term = NULL;
+    const struct fc_ld_term *term = nullptr;
     *iri = (struct fc_ld_iri){.keyword = fc_ld_keyword(text)};
     if (text.len <= context->alias_len_max && !iri->keyword)
         term = fc_ld_term_find(ld, context, text, fc_json_view_hash(text));

@@ -6,7 +6,7 @@
 
 static enum fc_err expand_id(struct fc_ld_object *object, const struct fc_json_view *member)
 {
-    struct fc_ld_iri iri = {0};
+    struct fc_ld_iri iri = {};
     if (member->kind != FC_JSON_TEXT) {
         /* The caller has already recorded that the object has an @id. Undo that. */
         object->keywords &= ~FC_LD_BIT(FC_LD_AT_ID);
@@ -42,7 +42,8 @@ static enum fc_err expand_types(struct fc_ld_object *object, const struct fc_jso
         struct fc_ld_name *type = fc_ld_alloc(object->ld, sizeof *type);
         if (!type)
             return fc_ld_no_memory(object->ld);
-        *type = (struct fc_ld_name){NULL, iri.keyword ? fc_span_str("@json") : iri.text, item->at};
+        *type =
+            (struct fc_ld_name){nullptr, iri.keyword ? fc_span_str("@json") : iri.text, item->at};
         if (object->last_type)
             object->last_type->next = type;
         else
@@ -57,9 +58,9 @@ static enum fc_err expand_types(struct fc_ld_object *object, const struct fc_jso
  * lexicographically first key counts. */
 enum fc_err fc_ld_object_is_json(const struct fc_ld_object *object, bool *is_json)
 {
-    const struct fc_json_view *type_member = NULL, *last_type = NULL;
+    const struct fc_json_view *type_member = nullptr, *last_type = nullptr;
     struct fc_json_view single;
-    struct fc_ld_iri iri = {0};
+    struct fc_ld_iri iri = {};
     enum fc_err err = FC_OK;
     for (const struct fc_json_view *member = object->element->first; member && err == FC_OK;
          member = member->next) {

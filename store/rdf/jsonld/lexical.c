@@ -55,6 +55,6 @@ bool fc_ld_is_blank(struct fc_span text)
 
 size_t fc_ld_prefix_len(struct fc_span text)
 {
-    const uint8_t *colon = text.len > 1 ? memchr(text.data, ':', text.len) : NULL;
+    const uint8_t *colon = text.len > 1 ? memchr(text.data, ':', text.len) : nullptr;
     return colon ? (size_t)(colon - text.data) : 0;
 }

@@ -80,7 +80,7 @@ enum fc_err fc_ld_value_to_literal(struct fc_ld *ld, const struct fc_ld_item *it
 {
     const struct fc_json_view *value = item->value;
     struct fc_span type = item->type;
-    const char *native_type = NULL;
+    const char *native_type = nullptr;
     *term = (struct fc_rdf_term){.kind = FC_RDF_LITERAL};
     if (type.data && fc_span_eq(type, fc_span_str("@json")))
         return write_json(ld, value, term);

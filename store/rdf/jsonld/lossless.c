@@ -25,7 +25,7 @@ enum fc_err fc_ld_lossless_expand(struct fc_ld *ld, const struct fc_json_view *v
                                   struct fc_ld_items *items)
 {
     const struct fc_ld_place place = {.under = FC_LD_UNDER_NOTHING, .context = ld->empty_context};
-    struct fc_ld_result result = {0};
+    struct fc_ld_result result = {};
     enum fc_err err = fc_ld_expand_element(ld, &place, value, &result);
     *items = result.items;
     return err;

@@ -16,7 +16,7 @@ enum fc_err fc_ld_result_json(struct fc_ld *ld, const struct fc_json_view *value
                               struct fc_ld_result *out)
 {
     struct fc_ld_item *item = fc_ld_new_item(ld, FC_LD_VALUE, value->at);
-    *out = (struct fc_ld_result){0};
+    *out = (struct fc_ld_result){};
     if (!item)
         return fc_ld_no_memory(ld);
     item->value = value;
@@ -43,10 +43,10 @@ enum fc_err fc_ld_result_wrap(struct fc_ld *ld, enum fc_ld_kind kind, const uint
 
     /* Wrap each item in its own graph. The first wrapper was allocated above, and each round
      * allocates the next. */
-    result->items = (struct fc_ld_items){0};
+    result->items = (struct fc_ld_items){};
     for (struct fc_ld_item *item = items.first, *next; item; item = next) {
         next = item->next;
-        item->next = NULL;
+        item->next = nullptr;
         wrapper->has_graph = true;
         fc_ld_append(&wrapper->graph, item);
         fc_ld_append(&result->items, wrapper);
@@ -71,7 +71,7 @@ enum fc_err fc_ld_object_add_reverse(struct fc_ld_object *object, struct fc_span
         fc_ld_ensure_property(object->ld, object->node.reverse, iri, hash, at, &property);
     for (struct fc_ld_item *item = items.first, *next; item && err == FC_OK; item = next) {
         next = item->next;
-        item->next = NULL;
+        item->next = nullptr;
         if (item->kind == FC_LD_NODE)
             fc_ld_append(&property->items, item);
         else
@@ -106,7 +106,7 @@ static enum fc_err repair_value(struct fc_ld_object *object, struct fc_ld_item *
         err = fc_ld_object_warn(
             object, FC_LD_VALUE_OBJECT, member,
             "a value cannot have both a type and a language: the type is ignored");
-        type = NULL;
+        type = nullptr;
     }
     /* A JSON literal may have any value, and the caller has already set its type. */
     if (err != FC_OK || (type && is_json_type(&type->iri)))
@@ -118,7 +118,7 @@ static enum fc_err repair_value(struct fc_ld_object *object, struct fc_ld_item *
     if (err == FC_OK && type && !fc_ld_is_iri(type->iri)) {
         err = fc_ld_warn(object->ld, FC_LD_TYPED_VALUE, type->iri, type->at,
                          "the type of a value is not an IRI: read without it");
-        type = NULL;
+        type = nullptr;
     }
     if (err != FC_OK)
         return err;
@@ -128,9 +128,9 @@ static enum fc_err repair_value(struct fc_ld_object *object, struct fc_ld_item *
     if (!may_have_language && (object->keywords & FC_LD_BIT(FC_LD_AT_LANGUAGE))) {
         err = fc_ld_object_warn(object, FC_LD_LANGUAGE_TAGGED_VALUE, member,
                                 "only strings can have a language: read without it");
-        item->language = fc_span(NULL, 0);
+        item->language = fc_span(nullptr, 0);
     }
-    item->type = type ? type->iri : fc_span(NULL, 0);
+    item->type = type ? type->iri : fc_span(nullptr, 0);
     return err;
 }
 
@@ -143,7 +143,7 @@ static enum fc_err finish_value(struct fc_ld_object *object, struct fc_ld_result
     item->value = object->value;
     item->language = object->language;
     item->direction = object->direction;
-    item->type = is_json ? object->node.types->iri : fc_span(NULL, 0);
+    item->type = is_json ? object->node.types->iri : fc_span(nullptr, 0);
     /* A missing or null value drops the object, except that null is a valid JSON literal. */
     out->is_null = !object->value || (object->value->kind == FC_JSON_NULL && !is_json);
     enum fc_err err = FC_OK;
@@ -214,7 +214,7 @@ enum fc_err fc_ld_object_finish(struct fc_ld_object *object, const struct fc_ld_
     const bool is_list = object->keywords & FC_LD_BIT(FC_LD_AT_LIST);
     const bool is_set = object->keywords & FC_LD_BIT(FC_LD_AT_SET);
     enum fc_err err = FC_OK;
-    *out = (struct fc_ld_result){0};
+    *out = (struct fc_ld_result){};
     if (is_value)
         err = finish_value(object, out);
     else if (is_list || is_set)
@@ -226,7 +226,7 @@ enum fc_err fc_ld_object_finish(struct fc_ld_object *object, const struct fc_ld_
     if (top_level && !is_set && out->items.first)
         out->is_null = true;
     if (out->is_null)
-        out->items = (struct fc_ld_items){0};
+        out->items = (struct fc_ld_items){};
     if (err != FC_OK)
         return err;
     if (object->ld->lossless && object->node.properties.count > 0 &&

@@ -69,7 +69,7 @@ static struct fc_ld_property *find_property(const struct fc_ld_properties *prope
     }
 
     struct fc_hash_probe probe = fc_hash_table_probe(&properties->table->index, hash);
-    property = NULL;
+    property = nullptr;
     while (!property && fc_hash_probe_next(&probe))
         if (has_iri(properties->table->items[probe.value], iri, hash))
             property = properties->table->items[probe.value];

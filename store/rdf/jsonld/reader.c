@@ -21,7 +21,7 @@ enum fc_err fc_ld_create(const struct fc_ld_options *options, struct fc_ld **out
     ld->empty_context = fc_ld_alloc(ld, sizeof *ld->empty_context);
     if (!ld->empty_context) {
         fc_ld_destroy(ld);
-        *out = NULL;
+        *out = nullptr;
         return FC_E_NOMEM;
     }
     if (options->base.len > 0)
@@ -55,7 +55,7 @@ void fc_ld_begin_document(struct fc_ld *ld, struct fc_span text)
     ld->steps_left = FC_LD_STEPS + (uint64_t)FC_LD_STEPS_EACH * text.len;
     ld->text = text;
     ld->blank_count = 0;
-    ld->error = (struct fc_ld_fault){0};
+    ld->error = (struct fc_ld_fault){};
 }
 
 enum fc_err fc_ld_parse_json(struct fc_ld *ld, struct fc_span text, size_t *used,
@@ -131,7 +131,8 @@ enum fc_err fc_ld_warn(struct fc_ld *ld, enum fc_ld_code code, struct fc_span na
                        const uint8_t *at, const char *message)
 {
     bool in_document = at && at >= ld->text.data && at <= ld->text.data + ld->text.len;
-    const struct fc_ld_odd warning = {code, name, in_document ? at : NULL, message, fc_span("", 0)};
+    const struct fc_ld_odd warning = {code, name, in_document ? at : nullptr, message,
+                                      fc_span("", 0)};
     /* `options.odd` is the caller's warning callback. */
     if (fc_ld_is_lenient(ld))
         return ld->options.odd(ld->options.ctx, &warning);
@@ -154,6 +155,6 @@ const struct fc_json_view *fc_ld_as_list(const struct fc_json_view *value,
     if (value->kind == FC_JSON_ARRAY)
         return value->first;
     *single = *value;
-    single->next = NULL;
+    single->next = nullptr;
     return single;
 }

@@ -23,7 +23,7 @@ static enum fc_err cache_document(struct fc_ld *ld, struct fc_span url, struct f
     text.data = copy + url.len;
 
     if (!missing) {
-        enum fc_err err = fc_json_view_read(&ld->shared, text, NULL, &top, NULL);
+        enum fc_err err = fc_json_view_read(&ld->shared, text, nullptr, &top, nullptr);
         if (err == FC_OK)
             entry->context = fc_json_view_get(top, "@context");
         else if (err != FC_E_JSON)
@@ -56,7 +56,7 @@ enum fc_err fc_ld_record_unknown_context(struct fc_ld *ld, struct fc_span url)
     struct fc_ld_name *entry = fc_ld_alloc(ld, sizeof *entry);
     if (!entry)
         return fc_ld_no_memory(ld);
-    *entry = (struct fc_ld_name){ld->cache.unknown, url, NULL};
+    *entry = (struct fc_ld_name){ld->cache.unknown, url, nullptr};
     ld->cache.unknown = entry;
     return FC_OK;
 }
@@ -65,7 +65,7 @@ enum fc_err fc_ld_load_remote(struct fc_ld *ld, struct fc_span url,
                               const struct fc_json_view *reference,
                               struct fc_ld_document **document)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     struct fc_ld_document *cached = ld->loaded;
     for (; cached && !fc_span_eq(cached->url, url); cached = cached->next)
         fc_ld_spend_unchecked(ld, 1);

@@ -54,7 +54,7 @@ static bool ends_with_delimiter(struct fc_span iri)
 /* Whether the name has a slash, or a colon that is neither its first nor its last character. */
 static bool looks_like_iri(struct fc_span name)
 {
-    const uint8_t *colon = name.len > 2 ? memchr(name.data + 1, ':', name.len - 2) : NULL;
+    const uint8_t *colon = name.len > 2 ? memchr(name.data + 1, ':', name.len - 2) : nullptr;
     return colon || memchr(name.data, '/', name.len);
 }
 
@@ -102,7 +102,7 @@ static enum fc_err expand_iri(const struct definition *def, struct fc_span text,
         err = fc_ld_expand_name(def->ld, def->local->context, text, fc_json_view_hash(text), iri,
                                 &relative);
     if (relative)
-        *iri = (struct fc_ld_iri){0};
+        *iri = (struct fc_ld_iri){};
     return err;
 }
 
@@ -127,7 +127,7 @@ static enum fc_err set_type(struct definition *def)
         return FC_OK;
     if (iri->text.data && fc_ld_is_iri(iri->text))
         return FC_OK;
-    *iri = (struct fc_ld_iri){0};
+    *iri = (struct fc_ld_iri){};
     return ignore_entry(def, FC_LD_TYPE_MAPPING,
                         "its @type is neither an IRI nor a type keyword: read without it");
 }
@@ -310,7 +310,7 @@ static enum fc_err set_container(struct definition *def)
 static enum fc_err set_index(struct definition *def)
 {
     const struct fc_json_view *index = def->entries->by_keyword[FC_LD_AT_INDEX];
-    struct fc_ld_iri iri = {0};
+    struct fc_ld_iri iri = {};
     if (!index)
         return FC_OK;
     bool allowed = !def->ld->options.mode_1_0 &&
@@ -337,11 +337,11 @@ static enum fc_err set_language_and_direction(struct definition *def)
         return FC_OK;
     if (language && language->kind != FC_JSON_NULL && language->kind != FC_JSON_TEXT)
         return ignore_entry(def, FC_LD_LANGUAGE_MAPPING, "its @language must be a string or null");
-    def->term->has_language = language != NULL;
+    def->term->has_language = language != nullptr;
     if (language && language->kind == FC_JSON_TEXT)
         def->term->language = language->text;
 
-    def->term->has_direction = direction != NULL;
+    def->term->has_direction = direction != nullptr;
     if (fc_json_view_is(direction, "ltr"))
         def->term->direction = FC_LD_LTR;
     else if (fc_json_view_is(direction, "rtl"))
@@ -478,7 +478,7 @@ static const struct fc_json_view *find_member(struct fc_ld *ld, const struct fc_
             return at;
         fc_ld_spend_unchecked(ld, 1);
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Compares two values, either of which may be NULL. Members may be in any order. */
@@ -561,7 +561,7 @@ enum fc_err fc_ld_define_term(struct fc_ld *ld, const struct fc_ld_local *local,
     }
 
     symbol->state = FC_LD_IN_PROGRESS;
-    symbol->term = NULL;
+    symbol->term = nullptr;
     def.term = fc_ld_alloc(ld, sizeof *def.term);
     enum fc_err err;
     if (!def.term)
@@ -574,7 +574,7 @@ enum fc_err fc_ld_define_term(struct fc_ld *ld, const struct fc_ld_local *local,
     if (err != FC_OK)
         return err;
 
-    const struct fc_ld_term *term = def.dropped ? NULL : def.term;
+    const struct fc_ld_term *term = def.dropped ? nullptr : def.term;
     /* A protected term keeps its definition. Repeating the same definition is not an error. */
     if (!local->override && previous && previous->protect) {
         if (!term || !same_term(ld, term, previous))

@@ -11,17 +11,17 @@ struct fc_ld_context *fc_ld_context_derive(struct fc_ld *ld, struct fc_ld_contex
 {
     struct fc_ld_context *context = fc_arena_alloc(ld->current_arena, sizeof *context);
     if (!context)
-        return NULL;
+        return nullptr;
     /* Inherit the settings, such as the base IRI, but start with no symbols and empty caches. */
     *context = *outer;
     context->outer = outer;
-    context->symbols = (struct fc_ld_table){0};
+    context->symbols = (struct fc_ld_table){};
     context->depth++;
-    context->applied = NULL;
-    context->cached = NULL;
-    context->inverse = NULL;
+    context->applied = nullptr;
+    context->cached = nullptr;
+    context->inverse = nullptr;
     context->ready = false;
-    context->shared_twin = NULL;
+    context->shared_twin = nullptr;
     return context;
 }
 
@@ -33,7 +33,7 @@ static inline struct fc_ld_symbol *probe_for(const struct fc_ld_context *context
         if (fc_span_eq(symbol->name, name))
             return symbol;
     }
-    return NULL;
+    return nullptr;
 }
 
 struct fc_ld_symbol *fc_ld_find_own_symbol(const struct fc_ld_context *context, struct fc_span name,
@@ -58,7 +58,7 @@ static inline struct fc_ld_symbol *find_in_context(struct fc_ld *ld,
 static struct fc_ld_symbol *find_inherited(struct fc_ld *ld, const struct fc_ld_context *context,
                                            struct fc_span name, uint32_t hash)
 {
-    struct fc_ld_symbol *symbol = NULL;
+    struct fc_ld_symbol *symbol = nullptr;
     /* In lossless mode (lossless.h), contexts outlive a document, so symbols that earlier documents
      * cached can end the search early. That must not help a document to stay within its budget, so
      * the whole chain is charged regardless. */
@@ -84,7 +84,7 @@ static enum fc_err add_symbol(struct fc_ld *ld, struct fc_ld_context *context, s
     if (!symbol)
         return fc_ld_no_memory(ld);
     symbol->name = name;
-    symbol->term = inherited ? inherited->term : NULL;
+    symbol->term = inherited ? inherited->term : nullptr;
     return fc_ld_table_add(ld, &context->symbols, hash, symbol);
 }
 
@@ -107,5 +107,5 @@ const struct fc_ld_term *fc_ld_term_find(struct fc_ld *ld, const struct fc_ld_co
                                          struct fc_span name, uint32_t hash)
 {
     const struct fc_ld_symbol *symbol = find_inherited(ld, context, name, hash);
-    return symbol ? symbol->term : NULL;
+    return symbol ? symbol->term : nullptr;
 }

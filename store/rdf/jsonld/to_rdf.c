@@ -29,8 +29,8 @@ static void fill_part(struct fc_ld_part *part, enum fc_rdf_kind kind, struct fc_
 {
     part->term.kind = kind;
     part->term.text = text;
-    part->term.datatype = fc_span(NULL, 0);
-    part->term.language = fc_span(NULL, 0);
+    part->term.datatype = fc_span(nullptr, 0);
+    part->term.language = fc_span(nullptr, 0);
     part->at = at;
     part->note = cache_slot;
 }
@@ -47,7 +47,7 @@ void fc_ld_part_from_id(struct fc_ld_part *part, struct fc_span iri, const uint8
 
 static struct fc_ld_part iri_part(const char *iri, const uint8_t *at)
 {
-    return (struct fc_ld_part){fc_rdf_iri(iri), at, NULL};
+    return (struct fc_ld_part){fc_rdf_iri(iri), at, nullptr};
 }
 
 /* Creates a blank node whose label is the next number, in decimal. */
@@ -96,7 +96,7 @@ static enum fc_err emit_list(const struct fc_ld_emitter *emitter, const struct f
     struct fc_ld_part subject = *s, predicate = *p, cell;
     enum fc_err err = FC_OK;
     for (struct fc_ld_item *item = list->list.first; item && err == FC_OK; item = item->next) {
-        err = make_blank(emitter->ld, item->at, NULL, &cell);
+        err = make_blank(emitter->ld, item->at, nullptr, &cell);
         if (err == FC_OK)
             err = fc_ld_emit(emitter, &subject, &predicate, &cell);
         if (err == FC_OK)
@@ -135,9 +135,10 @@ static enum fc_err emit_compound_literal(const struct fc_ld_emitter *emitter,
     const struct fc_ld_part language = iri_part(FC_RDF_NS "language", item->at);
     const struct fc_ld_part direction = iri_part(FC_RDF_NS "direction", item->at);
     struct fc_ld_part node;
-    struct fc_ld_part text = {{.kind = FC_RDF_LITERAL, .text = item->value->text}, item->at, NULL};
+    struct fc_ld_part text = {
+        {.kind = FC_RDF_LITERAL, .text = item->value->text}, item->at, nullptr};
 
-    enum fc_err err = make_blank(emitter->ld, item->at, NULL, &node);
+    enum fc_err err = make_blank(emitter->ld, item->at, nullptr, &node);
     if (err == FC_OK)
         err = fc_ld_emit(emitter, s, p, &node);
     if (err == FC_OK)
@@ -234,7 +235,7 @@ static enum fc_err emit_reverse(const struct fc_ld_emitter *emitter,
     enum fc_err err = FC_OK;
     fc_ld_part_from_id(&p, property->iri, property->at, &predicate_slot);
     for (struct fc_ld_item *item = property->items.first; item && err == FC_OK; item = item->next) {
-        struct fc_ld_part referrer = {0};
+        struct fc_ld_part referrer = {};
         err = fc_ld_part_from_node(emitter->ld, item, &referrer_slot, &referrer);
         if (err == FC_OK)
             err = fc_ld_emit(emitter, &referrer, &p, object);
@@ -249,9 +250,10 @@ enum fc_err fc_ld_emit_types(const struct fc_ld_emitter *emitter, const struct f
 {
     struct fc_ld_part predicate, type;
     enum fc_err err = FC_OK;
-    fill_part(&predicate, FC_RDF_IRI, fc_span(FC_RDF_TYPE, sizeof FC_RDF_TYPE - 1), node->at, NULL);
+    fill_part(&predicate, FC_RDF_IRI, fc_span(FC_RDF_TYPE, sizeof FC_RDF_TYPE - 1), node->at,
+              nullptr);
     for (const struct fc_ld_name *name = node->types; name && err == FC_OK; name = name->next) {
-        fc_ld_part_from_id(&type, name->iri, name->at, NULL);
+        fc_ld_part_from_id(&type, name->iri, name->at, nullptr);
         err = fc_ld_emit(emitter, subject, &predicate, &type);
     }
     return err;
@@ -270,7 +272,7 @@ static enum fc_err emit_node(const struct fc_ld_emitter *emitter, struct fc_ld_i
         fc_ld_part_from_id(&predicate, property->iri, property->at, &predicate_slot);
         err = fc_ld_emit_values(emitter, &subject, &predicate, &property->items);
     }
-    for (const struct fc_ld_property *property = node->reverse ? node->reverse->first : NULL;
+    for (const struct fc_ld_property *property = node->reverse ? node->reverse->first : nullptr;
          property && err == FC_OK; property = property->next)
         err = emit_reverse(emitter, &subject, property);
     if (err == FC_OK && node->included.first)
@@ -287,7 +289,7 @@ static enum fc_err emit_node(const struct fc_ld_emitter *emitter, struct fc_ld_i
 struct fc_ld_emitter fc_ld_make_emitter(struct fc_ld *ld, fc_ld_statement_fn callback, void *ctx)
 {
     /* The empty IRI stands for the default graph. */
-    return (struct fc_ld_emitter){ld, callback, ctx, iri_part("", NULL)};
+    return (struct fc_ld_emitter){ld, callback, ctx, iri_part("", nullptr)};
 }
 
 enum fc_err fc_ld_to_rdf(struct fc_ld *ld, const struct fc_ld_items *items,

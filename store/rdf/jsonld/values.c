@@ -19,7 +19,7 @@ enum fc_err fc_ld_expand_reference(struct fc_ld *ld, struct fc_ld_context *conte
                                    const struct fc_ld_term *term, const struct fc_json_view *value,
                                    struct fc_span *id)
 {
-    struct fc_ld_iri iri = {0};
+    struct fc_ld_iri iri = {};
     unsigned flags = term->type.keyword == FC_LD_AT_VOCAB ? FC_LD_USE_VOCAB : 0;
     enum fc_err err = fc_ld_expand_id(ld, context, value->text, value->at, flags, &iri);
     *id = iri.text;
@@ -29,7 +29,7 @@ enum fc_err fc_ld_expand_reference(struct fc_ld *ld, struct fc_ld_context *conte
 void fc_ld_init_value(const struct fc_ld_context *context, const struct fc_ld_term *term,
                       const struct fc_json_view *value, struct fc_ld_item *item)
 {
-    static const struct fc_ld_term plain = {0};
+    static const struct fc_ld_term plain = {};
     bool is_untyped_string = value->kind == FC_JSON_TEXT && !(term && term->type.text.data);
     if (!term)
         term = &plain;
@@ -40,7 +40,7 @@ void fc_ld_init_value(const struct fc_ld_context *context, const struct fc_ld_te
     item->language = term->has_language ? term->language : context->language;
     item->direction = term->has_direction ? term->direction : context->direction;
     if (!is_untyped_string) {
-        item->language = fc_span(NULL, 0);
+        item->language = fc_span(nullptr, 0);
         item->direction = FC_LD_NO_DIRECTION;
     }
 }
@@ -113,7 +113,7 @@ static enum fc_err wrap_in_graph(struct fc_ld *ld, struct fc_ld_item **item)
     struct fc_ld_item *graph = fc_ld_new_item(ld, FC_LD_NODE, (*item)->at);
     if (!graph)
         return fc_ld_no_memory(ld);
-    (*item)->next = NULL;
+    (*item)->next = nullptr;
     graph->has_graph = true;
     fc_ld_append(&graph->graph, *item);
     *item = graph;

@@ -82,7 +82,7 @@ static enum fc_err parse_chunk(const struct fc_rdf_stream *stream, struct fc_spa
 static enum fc_err fill_buffer(const struct fc_rdf_stream *stream, struct fc_buf *text,
                                size_t *complete_len)
 {
-    const uint8_t *last_newline = NULL;
+    const uint8_t *last_newline = nullptr;
     while (!feof(stream->in) && !last_newline && text->len <= LINE_BYTES_MAX) {
         size_t before = text->len;
         uint8_t *space = fc_buf_extend(text, FC_RDF_CHUNK_BYTES);

@@ -12,7 +12,7 @@ void fc_rdf_lines_finish(struct fc_rdf_lines *lines)
     fc_spill_free(lines->items, lines->cap * sizeof *lines->items);
     fc_spill_free(lines->order, (2 * lines->order_count + 1) * sizeof *lines->order);
     free(lines->sources);
-    *lines = (struct fc_rdf_lines){0};
+    *lines = (struct fc_rdf_lines){};
 }
 
 void fc_rdf_lines_begin(struct fc_rdf_lines *lines, const struct fc_rdf *rdf, const char *name)
@@ -158,13 +158,13 @@ struct fc_rdf_location fc_rdf_lines_find(const struct fc_rdf_lines *lines,
         const struct fc_rdf_triple subject = {.s = triple.s};
         const size_t at = lower_bound(lines, lines->starts, lines->start_count, subject);
         if (at == lines->start_count || lines->items[lines->starts[at]].triple.s != triple.s)
-            return (struct fc_rdf_location){0};
+            return (struct fc_rdf_location){};
         item = lines->starts[at];
     }
 
     /* The item belongs to the last file that begins at or before it. */
     size_t after = fc_lower_bound(i, lines->source_count, lines->sources[i].first_item <= item);
-    const struct fc_rdf_source *source = after > 0 ? &lines->sources[after - 1] : NULL;
-    return (struct fc_rdf_location){source ? source->name : NULL, lines->items[item].line,
+    const struct fc_rdf_source *source = after > 0 ? &lines->sources[after - 1] : nullptr;
+    return (struct fc_rdf_location){source ? source->name : nullptr, lines->items[item].line,
                                     source && source->is_table};
 }

@@ -70,7 +70,7 @@ static enum fc_err intern(struct fc_rdf_reader *reader, const struct fc_rdf_term
  * repair, as most IRIs do. */
 static bool is_plain_iri(struct fc_span text)
 {
-    const uint8_t *colon = text.len ? memchr(text.data, ':', text.len) : NULL;
+    const uint8_t *colon = text.len ? memchr(text.data, ':', text.len) : nullptr;
     size_t at = colon ? (size_t)(colon - text.data) + 1 : 0;
     if (at == 0 || text.len - at < 3 || memcmp(text.data + at, "//", 2) != 0 ||
         !fc_iri_is_absolute(text))
@@ -85,9 +85,9 @@ static enum fc_err expand_known_prefix(struct fc_rdf_reader *reader, struct fc_b
     struct fc_span text = fc_buf_span(iri);
     const uint8_t *colon = memchr(text.data, ':', text.len);
     size_t len = colon ? (size_t)(colon - text.data) : 0;
-    const char *ns = colon ? fc_rdf_namespace((const char *)text.data, len) : NULL;
+    const char *ns = colon ? fc_rdf_namespace((const char *)text.data, len) : nullptr;
     struct fc_span local = fc_span(text.data + len + 1, text.len - len - 1);
-    struct fc_buf full = {0};
+    struct fc_buf full = {};
     if (fc_rdf_is_strict(reader) || !ns || (local.len >= 2 && memcmp(local.data, "//", 2) == 0))
         return FC_OK;
 
@@ -107,7 +107,7 @@ static enum fc_err expand_known_prefix(struct fc_rdf_reader *reader, struct fc_b
  * "dct:". */
 enum fc_err fc_rdf_make_iri(struct fc_rdf_reader *reader, struct fc_span text, struct fc_buf *iri)
 {
-    struct fc_buf repaired = {0};
+    struct fc_buf repaired = {};
     if (!fc_rdf_is_strict(reader) && fc_iri_add_missing_scheme(text, iri)) {
         if (iri->failed)
             return fc_buf_check(iri);
@@ -148,7 +148,7 @@ static enum fc_err intern_iri(struct fc_rdf_reader *reader, struct fc_span text,
                               bool *relative)
 {
     struct fc_rdf_term term = {.kind = FC_RDF_IRI, .text = text};
-    struct fc_buf iri = {0};
+    struct fc_buf iri = {};
     *relative = false;
     if (fc_rdf_take_plain(reader, text, id))
         return FC_OK;
@@ -191,7 +191,7 @@ static bool is_word(struct fc_span text)
 static bool expects_file_type(const struct fc_rdf_reader *reader, fc_rdf_id property)
 {
     static const char *const names[] = {FC_DCT "format", FC_DCAT "mediaType",
-                                        FC_DCAT "compressFormat", FC_DCAT "packageFormat", NULL};
+                                        FC_DCAT "compressFormat", FC_DCAT "packageFormat", nullptr};
     return property != FC_RDF_NONE &&
            fc_span_is_one_of(fc_rdf_term(reader->rdf, property).text, names);
 }
@@ -221,7 +221,7 @@ enum fc_err fc_rdf_take_property(struct fc_rdf_reader *reader, struct fc_span ir
 enum fc_err fc_rdf_take_unresolved(struct fc_rdf_reader *reader, struct fc_span label,
                                    fc_rdf_id *id)
 {
-    struct fc_buf marked = {0};
+    struct fc_buf marked = {};
     fc_buf_append(&marked, UNRESOLVED_PREFIX, strlen(UNRESOLVED_PREFIX));
     fc_buf_append(&marked, label.data, label.len);
     enum fc_err err = fc_buf_check(&marked);
@@ -235,7 +235,7 @@ enum fc_err fc_rdf_take_unresolved(struct fc_rdf_reader *reader, struct fc_span 
 enum fc_err fc_rdf_take_blank(struct fc_rdf_reader *reader, struct fc_span label, fc_rdf_id *id)
 {
     struct fc_rdf_term term = {.kind = FC_RDF_BLANK, .text = label};
-    struct fc_buf full = {0};
+    struct fc_buf full = {};
     if (reader->document > 0) {
         char number[16];
         fc_rdf_snprintf(number, sizeof number, "%u/", reader->document);
@@ -308,7 +308,7 @@ enum fc_err fc_rdf_take_literal(struct fc_rdf_reader *reader, struct fc_span tex
                                 struct fc_span datatype, struct fc_span language, fc_rdf_id *id)
 {
     struct fc_rdf_term term = {FC_RDF_LITERAL, text, datatype, language};
-    struct fc_buf repaired = {0};
+    struct fc_buf repaired = {};
     enum fc_err err = FC_OK;
     *id = FC_RDF_NONE;
     if (text.len > FC_RDF_TERM_BYTES_MAX && !fc_rdf_is_strict(reader))

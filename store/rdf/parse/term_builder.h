@@ -38,7 +38,7 @@ struct fc_rdf_reader {
 
 static inline bool fc_rdf_is_strict(const struct fc_rdf_reader *reader)
 {
-    return reader->odds == NULL;
+    return reader->odds == nullptr;
 }
 
 /* Reports a warning about `text`. In strict mode, sets `reader->fault` and returns FC_E_FORMAT

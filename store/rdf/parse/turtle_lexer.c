@@ -181,9 +181,9 @@ static const uint8_t *find_iri_end(const struct fc_turtle_lexer *lexer, bool *pl
 
         /* Signs that the ">" is missing and the next term or statement has begun. */
         if (*at == '<' && (has_space || lexer->strict))
-            return NULL;
+            return nullptr;
         if (has_newline && (*at == ';' || *at == '"'))
-            return NULL;
+            return nullptr;
 
         if (is_forbidden_in_iri(*at)) {
             *plain = false;
@@ -192,7 +192,7 @@ static const uint8_t *find_iri_end(const struct fc_turtle_lexer *lexer, bool *pl
             has_newline = has_newline || *at == '\n';
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 enum fc_err fc_turtle_lex_iri(struct fc_turtle_lexer *lexer, struct fc_buf *scratch,
@@ -254,13 +254,13 @@ static const uint8_t *find_short_string_end(struct fc_turtle_lexer *lexer, uint8
         }
     }
     if (at >= lexer->end || (has_newline && lexer->strict))
-        return NULL;
+        return nullptr;
     if (has_newline) {
         struct fc_turtle_lexer lookahead = *lexer;
         lookahead.at = at + 1;
         uint8_t next = fc_turtle_peek(&lookahead);
         if (!next || !strchr(",;.])@^", next))
-            return NULL;
+            return nullptr;
         *warning = "has a line break in a short string: read as if triple-quoted";
     }
     return at;
@@ -279,7 +279,7 @@ static const uint8_t *find_long_string_end(struct fc_turtle_lexer *lexer, uint8_
             break;
     }
     if (at >= lexer->end)
-        return NULL;
+        return nullptr;
     /* Lenient mode takes the last three of a longer run of quotes, so the text may end with one. */
     while (!lexer->strict && lexer->end - at > 3 && at[3] == quote)
         at++;
@@ -299,7 +299,7 @@ static enum fc_err unescape(struct fc_turtle_lexer *lexer, struct fc_span from,
         if (!backslash)
             break;
         const char *letter =
-            backslash + 1 < end && backslash[1] ? strchr(letters, backslash[1]) : NULL;
+            backslash + 1 < end && backslash[1] ? strchr(letters, backslash[1]) : nullptr;
         at = backslash;
         if (letter) {
             fc_buf_append(scratch, &characters[letter - letters], 1);
@@ -392,7 +392,7 @@ static const uint8_t *skip_local_name(const struct fc_turtle_lexer *lexer, bool 
                    fc_ascii_hex(at[2]) >= 0) {
             len = 3;
         } else if (code == '\\' || (code == '%' && lexer->strict)) {
-            return NULL;
+            return nullptr;
         } else if (!is_local_name_character(code, at == lexer->at, lexer->strict)) {
             return end;
         }

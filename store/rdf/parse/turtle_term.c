@@ -96,7 +96,7 @@ static enum fc_err declare_prefix(struct fc_turtle *parser, struct fc_span name,
 
 static enum fc_err set_base(struct fc_turtle *parser, struct fc_span iri)
 {
-    struct fc_buf base = {0};
+    struct fc_buf base = {};
     fc_iri_resolve(parser->reader->base, iri, &base);
     enum fc_err err = fc_buf_check(&base);
     if (err == FC_OK && !fc_iri_is_absolute(fc_buf_span(&base))) {
@@ -111,7 +111,7 @@ static enum fc_err set_base(struct fc_turtle *parser, struct fc_span iri)
 
 enum fc_err fc_turtle_read_directive(struct fc_turtle *parser, bool is_prefix, bool has_at_sign)
 {
-    struct fc_span name = {0}, local, iri;
+    struct fc_span name = {}, local, iri;
     enum fc_err err = fc_turtle_check_abbreviation(parser);
     uint8_t next = fc_turtle_peek(&parser->lexer);
     if (err == FC_OK && is_prefix) {
@@ -144,7 +144,7 @@ enum fc_err fc_turtle_read_directive(struct fc_turtle *parser, bool is_prefix, b
 static enum fc_err expand_name(struct fc_turtle *parser, struct fc_span prefix,
                                struct fc_span local, bool *known)
 {
-    struct fc_span ns = {0};
+    struct fc_span ns = {};
     enum fc_err err = FC_OK;
     size_t at = find_prefix(parser, prefix, known);
     struct fc_span written = fc_span(prefix.data, prefix.len + 1); /* with its colon */
@@ -152,7 +152,7 @@ static enum fc_err expand_name(struct fc_turtle *parser, struct fc_span prefix,
         ns = fc_buf_span(&parser->prefixes[at].ns);
     } else {
         const char *usual = fc_rdf_namespace((const char *)prefix.data, prefix.len);
-        *known = usual != NULL;
+        *known = usual != nullptr;
         ns = usual ? fc_span_str(usual) : written;
         if (usual)
             err = fc_rdf_diagnostic(parser->reader, FC_RDF_DIAGNOSTIC_KNOWN_PREFIX, written, ns);
@@ -278,8 +278,8 @@ static enum fc_err read_datatype(struct fc_turtle *parser, struct fc_span *iri)
 
 enum fc_err fc_turtle_read_literal(struct fc_turtle *parser, fc_rdf_id *id)
 {
-    struct fc_span string, datatype = {0}, language = {0};
-    const char *warning = NULL;
+    struct fc_span string, datatype = {}, language = {};
+    const char *warning = nullptr;
     enum fc_err err = FC_OK;
     const uint8_t *at = parser->lexer.at;
     const bool is_triple_quoted = parser->lexer.end - at > 2 && at[1] == '"' && at[2] == '"';
@@ -319,7 +319,7 @@ static enum fc_err intern_bare_literal(struct fc_turtle *parser, struct fc_span 
     enum fc_err err = fc_turtle_check_abbreviation(parser);
     if (err != FC_OK)
         return err;
-    return fc_rdf_take_literal(parser->reader, text, fc_span_str(type), fc_span(NULL, 0), id);
+    return fc_rdf_take_literal(parser->reader, text, fc_span_str(type), fc_span(nullptr, 0), id);
 }
 
 static enum fc_err read_number(struct fc_turtle *parser, fc_rdf_id *id)

@@ -21,10 +21,10 @@ enum fc_err fc_xml_resolve_name(struct fc_rdf_reader *reader, const struct fc_xm
     *local = fc_xml_split_name(name, &prefix);
     /* The default namespace applies only to elements. An empty one, from xmlns="", counts as
      * none. */
-    *ns = prefix.len > 0 || is_element ? fc_xml_names_find(names, prefix) : NULL;
+    *ns = prefix.len > 0 || is_element ? fc_xml_names_find(names, prefix) : nullptr;
     if (*ns && **ns)
         return FC_OK;
-    *ns = NULL;
+    *ns = nullptr;
     if (prefix.len == 0)
         return fc_xml_warn(reader, name, "has no namespace: skipped");
 
@@ -46,7 +46,7 @@ bool fc_xml_is_syntax_term(const char *ns, struct fc_span local)
 {
     static const char *const words[] = {
         "RDF",    "ID",       "about",     "bagID",           "parseType", "resource",
-        "nodeID", "datatype", "aboutEach", "aboutEachPrefix", NULL};
+        "nodeID", "datatype", "aboutEach", "aboutEachPrefix", nullptr};
     return strcmp(ns, FC_RDF_NS) == 0 && fc_span_is_one_of(local, words);
 }
 

@@ -135,7 +135,7 @@ static enum fc_err emit_attributes(struct fc_xml_grammar *grammar, fc_rdf_id nod
 /* Interns the IRI "#name" for an rdf:ID. In strict mode it must be unique. */
 static enum fc_err intern_rdf_id(struct fc_xml_grammar *grammar, const char *name, fc_rdf_id *id)
 {
-    struct fc_buf iri = {0};
+    struct fc_buf iri = {};
     enum fc_err err = FC_OK;
     *id = FC_RDF_NONE;
     if (!is_ncname(name) && fc_rdf_is_strict(grammar->reader))
@@ -181,8 +181,8 @@ static enum fc_err intern_node_id(struct fc_xml_grammar *grammar, const char *na
 static enum fc_err identify_node(struct fc_xml_grammar *grammar,
                                  const struct fc_xml_attributes *attributes, fc_rdf_id *id)
 {
-    const int identifier_count =
-        (attributes->about != NULL) + (attributes->id != NULL) + (attributes->node_id != NULL);
+    const int identifier_count = (attributes->about != nullptr) + (attributes->id != nullptr) +
+                                 (attributes->node_id != nullptr);
     if (identifier_count > 1 && fc_rdf_is_strict(grammar->reader))
         return report_problem(grammar, "rdf:about",
                               "a node can have only one of rdf:about, rdf:ID and rdf:nodeID");
@@ -199,7 +199,7 @@ static enum fc_err identify_node(struct fc_xml_grammar *grammar,
 static enum fc_err start_node(struct fc_xml_grammar *grammar, struct element *element,
                               const char *name, const char **pairs, fc_rdf_id *id)
 {
-    struct fc_xml_attributes attributes = {0};
+    struct fc_xml_attributes attributes = {};
     struct fc_span local, class;
     fc_rdf_id type = FC_RDF_NONE;
     const char *ns;
@@ -352,7 +352,7 @@ static enum fc_err start_empty_property(struct fc_xml_grammar *grammar, struct e
 static enum fc_err start_property(struct fc_xml_grammar *grammar, struct element *node,
                                   struct element *element, const char *name, const char **pairs)
 {
-    struct fc_xml_attributes attributes = {0};
+    struct fc_xml_attributes attributes = {};
     struct fc_span local;
     const char *ns;
     element->state = SKIPPED;
@@ -494,7 +494,7 @@ static enum fc_err open_envelope(struct fc_xml_grammar *grammar, const char **pa
 /* Keeps the words of adjacent HTML paragraphs apart. */
 static void separate_blocks(struct fc_xml_grammar *grammar, const char *name)
 {
-    static const char *const blocks[] = {"p", "br", "div", "li", "td", NULL};
+    static const char *const blocks[] = {"p", "br", "div", "li", "td", nullptr};
     struct fc_span prefix, local = fc_xml_split_name(name, &prefix);
     if (fc_span_is_one_of(local, blocks))
         fc_buf_append(&grammar->text, " ", 1);
@@ -508,7 +508,7 @@ static enum fc_err start_element(struct fc_xml_grammar *grammar, struct element 
 {
     struct fc_span prefix, local;
     fc_rdf_id node;
-    const char *ns = NULL;
+    const char *ns = nullptr;
     enum fc_err err = FC_OK;
     switch (parent->state) {
     case OUTSIDE:

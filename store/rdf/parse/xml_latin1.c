@@ -15,10 +15,10 @@ static struct fc_span find_latin_declaration(struct fc_span text)
     const size_t searched = text.len < DECLARATION_BYTES_MAX ? text.len : DECLARATION_BYTES_MAX;
     const uint8_t *end = memmem(text.data, searched, "?>", 2);
     if (!end)
-        return fc_span(NULL, 0);
+        return fc_span(nullptr, 0);
     const uint8_t *at = memmem(text.data, (size_t)(end - text.data), "encoding", 8);
     if (!at)
-        return fc_span(NULL, 0);
+        return fc_span(nullptr, 0);
 
     const uint8_t *quote = at;
     while (quote < end && *quote != '"' && *quote != '\'')
@@ -30,7 +30,7 @@ static struct fc_span find_latin_declaration(struct fc_span text)
             strncasecmp((const char *)quote + 1, names[i], name_len) == 0)
             return fc_span(at, (size_t)(quote - at) + name_len + 2);
     }
-    return fc_span(NULL, 0);
+    return fc_span(nullptr, 0);
 }
 
 /* Converts the text byte by byte. The text may be several concatenated files, each with its own XML
@@ -50,7 +50,7 @@ enum fc_err fc_xml_text_from_latin(struct fc_span text, struct fc_spill_text *ou
     if (declaration.len == 0)
         return FC_OK;
 
-    struct fc_buf piece = {0};
+    struct fc_buf piece = {};
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < text.len && err == FC_OK; i++) {
         const uint8_t *at = text.data + i;

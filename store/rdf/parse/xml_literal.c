@@ -43,7 +43,7 @@ static void put_escaped(struct fc_xml_literal *literal, struct fc_span text, boo
          ['\n'] = "&#xA;"}};
     size_t start = 0;
     for (size_t i = 0; i < text.len; i++) {
-        const char *escape = text.data[i] <= '>' ? escapes[in_attribute][text.data[i]] : NULL;
+        const char *escape = text.data[i] <= '>' ? escapes[in_attribute][text.data[i]] : nullptr;
         if (escape) {
             put_span(literal, fc_span(text.data + start, i - start));
             put_str(literal, escape);
@@ -111,7 +111,7 @@ enum fc_err fc_xml_literal_start(struct fc_xml_literal *literal, const struct fc
         attribute->value = attributes[i + 1];
         attribute->local = fc_xml_split_name(attribute->name, &prefixes[prefix_count]);
         const char *ns =
-            prefixes[prefix_count].len ? fc_xml_names_find(names, prefixes[prefix_count]) : NULL;
+            prefixes[prefix_count].len ? fc_xml_names_find(names, prefixes[prefix_count]) : nullptr;
         attribute->ns = ns ? ns : "";
         if (prefixes[prefix_count].len > 0) /* an attribute without a prefix is in no namespace */
             prefix_count++;

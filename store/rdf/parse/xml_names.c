@@ -21,7 +21,7 @@ void fc_xml_names_finish(struct fc_xml_names *names)
 {
     fc_xml_names_leave(names, 0);
     free(names->bindings);
-    *names = (struct fc_xml_names){0};
+    *names = (struct fc_xml_names){};
 }
 
 enum fc_err fc_xml_names_declare(struct fc_xml_names *names, struct fc_span prefix, const char *iri,
@@ -50,7 +50,7 @@ const char *fc_xml_names_find(const struct fc_xml_names *names, struct fc_span p
         if (strlen(name) == prefix.len && memcmp(name, prefix.data, prefix.len) == 0)
             return names->bindings[i].iri;
     }
-    return NULL;
+    return nullptr;
 }
 
 struct fc_span fc_xml_split_name(const char *name, struct fc_span *prefix)

@@ -141,7 +141,7 @@ static bool is_reference_character(uint8_t c)
  * ampersand, and is escaped. */
 static enum fc_err repair_ampersand(struct repair *repair)
 {
-    static const char *const predefined[] = {"amp", "lt", "gt", "quot", "apos", NULL};
+    static const char *const predefined[] = {"amp", "lt", "gt", "quot", "apos", nullptr};
     struct fc_span rest = rest_of(repair);
     size_t len = 1;
     bool is_numeric = rest.len > 1 && rest.data[1] == '#';

@@ -132,7 +132,7 @@ static void merge_nested(struct fc_shacl_field *field)
         return;
 
     /* Alternatives supply only a datatype and a class, so they are merged into a scratch field. */
-    struct fc_shacl_field scratch = {0};
+    struct fc_shacl_field scratch = {};
     for (size_t i = 0; i < field->alternatives->shape_count; i++)
         merge_node_shape(&scratch, field->alternatives->shapes[i]);
     if (!field->datatype)
@@ -238,7 +238,7 @@ static enum fc_err build_fields(const struct fc_shacl_shapes *shapes, const char
                             .list = calloc(shapes->count + 1, sizeof *set.list),
                             .listed = calloc(shapes->count + 1, sizeof *set.listed)};
     enum fc_err err = set.list && set.listed ? FC_OK : FC_E_NOMEM;
-    *fields = NULL;
+    *fields = nullptr;
     *count = 0;
     if (err == FC_OK && shape)
         add_shape(&set, shape);
@@ -254,14 +254,14 @@ static enum fc_err build_fields(const struct fc_shacl_shapes *shapes, const char
 enum fc_err fc_shacl_class_fields(const struct fc_shacl_shapes *shapes, const char *class_iri,
                                   struct fc_shacl_field **fields, size_t *count)
 {
-    return build_fields(shapes, class_iri, NULL, fields, count);
+    return build_fields(shapes, class_iri, nullptr, fields, count);
 }
 
 enum fc_err fc_shacl_shape_fields(const struct fc_shacl_shapes *shapes,
                                   const struct fc_shacl_shape *shape,
                                   struct fc_shacl_field **fields, size_t *count)
 {
-    return build_fields(shapes, NULL, shape, fields, count);
+    return build_fields(shapes, nullptr, shape, fields, count);
 }
 
 const char *const *fc_shacl_target_classes(const struct fc_shacl_shapes *shapes, size_t *count)

@@ -12,8 +12,8 @@ static void free_object_index(struct fc_shacl_graph *graph)
 {
     free(graph->by_object);
     free(graph->object_starts);
-    graph->by_object = NULL;
-    graph->object_starts = NULL;
+    graph->by_object = nullptr;
+    graph->object_starts = nullptr;
 }
 
 enum fc_err fc_shacl_graph_index(struct fc_shacl_graph *graph, const struct fc_rdf *rdf)
@@ -80,13 +80,13 @@ void fc_shacl_graph_finish(struct fc_shacl_graph *graph)
 {
     free_object_index(graph);
     free(graph->starts);
-    *graph = (struct fc_shacl_graph){0};
+    *graph = (struct fc_shacl_graph){};
 }
 
 struct fc_shacl_range fc_shacl_graph_about(const struct fc_shacl_graph *graph, fc_rdf_id s)
 {
     if (s >= graph->term_count || graph->starts[s] == graph->starts[s + 1])
-        return (struct fc_shacl_range){0};
+        return (struct fc_shacl_range){};
     return (struct fc_shacl_range){graph->all.triples + graph->starts[s],
                                    graph->starts[s + 1] - graph->starts[s]};
 }
@@ -102,7 +102,7 @@ struct fc_shacl_range fc_shacl_graph_outgoing(const struct fc_shacl_graph *graph
     struct fc_shacl_range about = fc_shacl_graph_about(graph, s);
     size_t first = 0;
     if (p == FC_RDF_NONE || about.count == 0)
-        return (struct fc_shacl_range){0};
+        return (struct fc_shacl_range){};
 
     if (about.count > LINEAR_SCAN_STATEMENTS)
         first = fc_lower_bound(i, about.count, sorts_before(graph->rdf, about.triples[i].p, p));
@@ -120,7 +120,7 @@ struct fc_shacl_range fc_shacl_graph_incoming(const struct fc_shacl_graph *graph
                                               fc_rdf_id p)
 {
     if (o >= graph->term_count || p == FC_RDF_NONE)
-        return (struct fc_shacl_range){0};
+        return (struct fc_shacl_range){};
     const struct fc_rdf_triple *at = graph->by_object + graph->object_starts[o];
     size_t count = graph->object_starts[o + 1] - graph->object_starts[o];
     size_t first = fc_lower_bound(i, count, at[i].p < p);
@@ -131,7 +131,7 @@ enum fc_err fc_shacl_graph_classes(const struct fc_shacl_graph *graph, fc_rdf_id
                                    bool subclasses, fc_rdf_id **classes, size_t *count)
 {
     bool *seen = calloc((size_t)graph->term_count + 1, sizeof *seen);
-    fc_rdf_id *found = seen ? malloc(((size_t)graph->term_count + 1) * sizeof *found) : NULL;
+    fc_rdf_id *found = seen ? malloc(((size_t)graph->term_count + 1) * sizeof *found) : nullptr;
     size_t end = 0;
     if (found && start != FC_RDF_NONE) {
         found[end++] = start;

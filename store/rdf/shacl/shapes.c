@@ -45,7 +45,7 @@ static unsigned rank_language(struct fc_span tag, const char *language)
 
 const char *fc_shacl_text(struct fc_shacl_texts texts, const char *language)
 {
-    const char *text = NULL;
+    const char *text = nullptr;
     unsigned best = 0;
     for (size_t i = 0; i < texts.count; i++) {
         unsigned rank = rank_language(texts.items[i].language, language);
@@ -104,14 +104,14 @@ const struct fc_shacl_target *fc_shacl_targets_of(const struct fc_shacl_shapes *
     while (end < shapes->target_count && all[end].kind == kind && all[end].term == term)
         end++;
     *count = end - first;
-    return end > first ? all + first : NULL;
+    return end > first ? all + first : nullptr;
 }
 
 void fc_shacl_term_put(struct fc_buf *out, const struct fc_rdf_term *term)
 {
     size_t local_start;
     const struct fc_rdf_prefix *prefix =
-        term->kind == FC_RDF_IRI ? fc_rdf_prefix_of(term->text, &local_start) : NULL;
+        term->kind == FC_RDF_IRI ? fc_rdf_prefix_of(term->text, &local_start) : nullptr;
     struct fc_rdf_term shown = *term;
     if (prefix) {
         fc_buf_text(out, prefix->prefix);

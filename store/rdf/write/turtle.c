@@ -51,7 +51,7 @@ static const struct fc_rdf_prefix *prefix_of(struct fc_span iri, size_t *local)
     for (prefix = fc_rdf_prefixes(); prefix->prefix; prefix++)
         if (fc_span_eq(iri, fc_span_str(prefix->ns)))
             return prefix;
-    return NULL;
+    return nullptr;
 }
 
 /* Writes an IRI, as a prefixed name if possible. A graph accepts no IRI with a character that would
@@ -311,11 +311,11 @@ static void put_named_graph(struct fc_rdf_turtle *turtle, const struct writer *w
 enum fc_err fc_rdf_turtle_add(struct fc_rdf_turtle *turtle, struct fc_rdf *rdf)
 {
     size_t count;
-    uint32_t *labels = NULL;
+    uint32_t *labels = nullptr;
     /* Repair the terms that strict parsers would refuse, and give the blank nodes stable labels. */
-    enum fc_err err = fc_rdf_strict(rdf, NULL);
+    enum fc_err err = fc_rdf_strict(rdf, nullptr);
     if (err == FC_OK)
-        err = fc_rdf_blank_names(rdf, &labels, NULL);
+        err = fc_rdf_blank_names(rdf, &labels, nullptr);
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     if (err != FC_OK)
         return err;
@@ -339,10 +339,10 @@ enum fc_err fc_rdf_turtle_add(struct fc_rdf_turtle *turtle, struct fc_rdf *rdf)
 enum fc_err fc_rdf_turtle_write(struct fc_rdf *rdf, uint32_t number, struct fc_buf *text)
 {
     size_t count;
-    uint32_t *labels = NULL;
-    enum fc_err err = fc_rdf_strict(rdf, NULL);
+    uint32_t *labels = nullptr;
+    enum fc_err err = fc_rdf_strict(rdf, nullptr);
     if (err == FC_OK)
-        err = fc_rdf_blank_names(rdf, &labels, NULL);
+        err = fc_rdf_blank_names(rdf, &labels, nullptr);
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     const struct writer writer = {text, rdf, labels, number};
     if (err == FC_OK && count > 0) {

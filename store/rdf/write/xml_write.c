@@ -45,7 +45,7 @@ static inline const char *escape(struct fc_span rest, size_t *len)
         ['&'] = "&amp;", ['\r'] = "&#13;", ['<'] = "&#60;", ['>'] = "&#62;", ['"'] = "&#34;"};
     size_t forbidden = forbidden_len(rest, 0);
     if (forbidden == 0)
-        return rest.data[0] <= '>' ? references[rest.data[0]] : NULL;
+        return rest.data[0] <= '>' ? references[rest.data[0]] : nullptr;
     *len = forbidden;
     return "\xef\xbf\xbd";
 }
@@ -90,7 +90,7 @@ static bool is_syntax_term(struct fc_span iri)
 {
     static const char *const words[] = {
         "RDF",         "ID",        "about", "parseType", "resource",        "nodeID", "datatype",
-        "Description", "aboutEach", "li",    "bagID",     "aboutEachPrefix", NULL};
+        "Description", "aboutEach", "li",    "bagID",     "aboutEachPrefix", nullptr};
     struct fc_span ns = fc_span_str(FC_RDF_NS);
     return fc_span_begins(iri, ns) && fc_span_is_one_of(fc_span_from(iri, ns.len), words);
 }
@@ -135,7 +135,7 @@ static const char *prefix_of(struct fc_span ns)
     for (const struct fc_rdf_prefix *prefix = fc_rdf_prefixes(); prefix->prefix; prefix++)
         if (fc_span_eq(ns, fc_span_str(prefix->ns)))
             return prefix->prefix;
-    return NULL;
+    return nullptr;
 }
 
 /* Completes a property's start tag with its value. A node closes the element; after a literal, the
@@ -225,7 +225,7 @@ enum fc_err fc_rdf_xml_nodes(struct fc_rdf *rdf, uint32_t number, struct fc_buf 
     struct writer writer = {.rdf = rdf, .is_fragment = true, .label = label, .text = text};
     size_t count;
     /* fc_rdf_strict repairs, in place, the terms that strict parsers would refuse. */
-    enum fc_err err = fc_rdf_strict(rdf, NULL);
+    enum fc_err err = fc_rdf_strict(rdf, nullptr);
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     for (size_t at = 0; at < count;)
         at = put_subject(&writer, triples, count, at);
@@ -245,10 +245,10 @@ static enum fc_err flush(struct fc_buf *text, FILE *out)
 
 enum fc_err fc_rdf_write_xml(FILE *out, struct fc_rdf *rdf, struct fc_rdf_diagnostics *diagnostics)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     struct writer writer = {.rdf = rdf, .diagnostics = diagnostics, .label = "b", .text = &text};
     size_t count;
-    enum fc_err err = fc_rdf_strict(rdf, NULL);
+    enum fc_err err = fc_rdf_strict(rdf, nullptr);
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
 
     put_raw(&writer, FC_RDF_XML_DECLARATION);

@@ -15,7 +15,7 @@ static unsigned read_parts(struct fc_span text, struct part parts[PARTS_MAX])
 {
     unsigned count = 1;
     uint8_t separator = 0;
-    parts[0] = (struct part){0};
+    parts[0] = (struct part){};
     for (size_t i = 0; i < text.len; i++) {
         const uint8_t c = text.data[i];
         struct part *part = &parts[count - 1];
@@ -30,7 +30,7 @@ static unsigned read_parts(struct fc_span text, struct part parts[PARTS_MAX])
             separator = c;
         if (!separator || c != separator || part->digits == 0 || count == PARTS_MAX)
             return 0;
-        parts[count++] = (struct part){0};
+        parts[count++] = (struct part){};
     }
     if (parts[count - 1].digits == 0)
         return 0;

@@ -56,7 +56,7 @@ struct analysis {
 static void score_languages(struct analysis *analysis, int reader_language)
 {
     enum { READER_BONUS = 6 };
-    struct fc_language_guess guess = {0};
+    struct fc_language_guess guess = {};
     for (size_t i = 0; i < analysis->count; i++)
         fc_language_guess_add(&guess,
                               fc_span(analysis->words[i].word.text, analysis->words[i].word.len));
@@ -128,7 +128,7 @@ static size_t join_words(const struct analysis *analysis, size_t from, size_t co
 
 bool fc_expansion_has_short_endings(int language)
 {
-    return strstr("en de fr nl it es pt da sv no ca", fc_stem_language_code(language)) != NULL;
+    return strstr("en de fr nl it es pt da sv no ca", fc_stem_language_code(language)) != nullptr;
 }
 
 bool fc_expansion_is_inflected(int language, struct fc_span typed, struct fc_span word)
@@ -209,7 +209,7 @@ static void find_phrase_languages(const struct analysis *analysis, size_t from, 
 {
     memset(languages, 0, PHRASE_WORDS_MAX * sizeof *languages);
     for (int language = 0; language < FC_STEM_LANGUAGES; language++) {
-        struct fc_concept_phrase phrase = {0};
+        struct fc_concept_phrase phrase = {};
         for (size_t i = 0; i < words_max; i++) {
             const struct fc_word *word = &analysis->words[from + i].word;
             fc_concept_phrase_add(
@@ -250,7 +250,7 @@ static void find_longest_match(const struct analysis *analysis, size_t from,
 static void drop_false_stop_word(struct analysis *analysis, size_t at)
 {
     enum { SHORT_BYTES_MAX = 4 };
-    struct fc_language_guess own = {0};
+    struct fc_language_guess own = {};
     uint32_t other_scores[FC_STEM_LANGUAGES], likelier = 0;
     struct segment segment;
     if (!analysis->stop_languages[at] || analysis->words[at].word.len <= SHORT_BYTES_MAX)
@@ -304,7 +304,7 @@ static bool is_written_as_name(const struct analysis *analysis, size_t at)
 static bool is_stop_word_supported(const struct analysis *analysis, size_t at, int own_language)
 {
     const struct fc_word *word = &analysis->words[at].word;
-    struct fc_language_guess others = {0};
+    struct fc_language_guess others = {};
     if (analysis->stop_languages[at] & 1U << own_language)
         return true;
     if (at + 1 == analysis->count && word->len == 1)
@@ -525,7 +525,7 @@ void fc_expansion_find_concepts(struct fc_stemmer *stemmer, int reader_language,
     struct analysis analysis = {.stemmer = stemmer, .words = words, .count = count};
     struct segment segments[FC_EXPANSION_WORDS_MAX];
     score_languages(&analysis, reader_language);
-    mark_stop_words(&analysis, reader_language >= 0 ? reader_language : fc_stem_language(NULL));
+    mark_stop_words(&analysis, reader_language >= 0 ? reader_language : fc_stem_language(nullptr));
 
     for (size_t i = 0; i < count; i += segments[i].word_count) {
         segments[i] = (struct segment){.word_count = 1};

@@ -20,11 +20,11 @@ static const char *find_code(const struct row *rows, size_t count, struct fc_spa
 {
     char name[FC_LISTED_NAME_BYTES];
     if (!fc_listed_name(text, name))
-        return NULL;
+        return nullptr;
     for (size_t i = 0; i < count; i++)
         if (strstr(rows[i].names, name))
             return rows[i].code;
-    return NULL;
+    return nullptr;
 }
 
 enum fc_err fc_field_named(struct fc_span name, enum fc_query_field *field)

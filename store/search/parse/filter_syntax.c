@@ -21,7 +21,7 @@ static bool replace(struct fc_span *value, const char *name)
 {
     if (name)
         *value = fc_span_str(name);
-    return name != NULL;
+    return name != nullptr;
 }
 
 static bool is_word(struct fc_span value, const char *word)
@@ -64,7 +64,7 @@ static bool read_state(enum fc_query_field field, struct fc_span *value)
 static bool read_country(enum fc_query_field field, struct fc_span *value)
 {
     (void)field;
-    return fc_country_find(*value) != NULL;
+    return fc_country_find(*value) != nullptr;
 }
 
 static bool read_countries(enum fc_query_field field, struct fc_span *value)
@@ -99,13 +99,13 @@ static bool read_code(enum fc_query_field field, struct fc_span *value)
 {
     if (is_word(*value, "other"))
         return replace(value, "other");
-    return fc_facet_code(fc_field_facet(field), *value) != NULL;
+    return fc_facet_code(fc_field_facet(field), *value) != nullptr;
 }
 
 static bool read_scheme(enum fc_query_field field, struct fc_span *value)
 {
     (void)field;
-    return fc_scheme_find_exact(*value) != NULL;
+    return fc_scheme_find_exact(*value) != nullptr;
 }
 
 /* Accepts an unlisted scheme too, but no unlisted edition or level of a listed one. */
@@ -149,7 +149,7 @@ static bool read_days(enum fc_query_field field, struct fc_span *value)
 
 static bool read_circle(enum fc_query_field field, struct fc_span *value)
 {
-    struct fc_circle circle = {0};
+    struct fc_circle circle = {};
     (void)field;
     return fc_circle_read(*value, &circle);
 }
@@ -163,7 +163,7 @@ static bool read_bbox(enum fc_query_field field, struct fc_span *value)
 
 static bool read_attribute(enum fc_query_field field, struct fc_span *value)
 {
-    struct fc_attribute_filter filter = {0};
+    struct fc_attribute_filter filter = {};
     return fc_attribute_filter_read(fc_field_attribute(field), *value, &filter);
 }
 

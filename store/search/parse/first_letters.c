@@ -9,7 +9,7 @@ void fc_firsts_add(struct fc_firsts *firsts, uint8_t first)
     if (!firsts->has[first] && first < NON_ASCII_BIT) {
         if (firsts->count < FC_FIRSTS_VECTORS)
             /* Adding a scalar to the zero vector copies it to every lane. */
-            firsts->letters[firsts->count] = (fc_simd){0} + (uint8_t)(first | CASE_BIT);
+            firsts->letters[firsts->count] = (fc_simd){} + (uint8_t)(first | CASE_BIT);
         firsts->count++;
     }
     firsts->has[first] = true;
@@ -41,10 +41,10 @@ static size_t skip_blocks(const struct fc_firsts *firsts, struct fc_span text, s
         const fc_simd bytes = fc_simd_at(text.data + pos);
         const fc_simd before = fc_simd_at(text.data + pos - 1);
         /* The subtractions wrap around, so one comparison tests a whole range. */
-        const fc_simd after_letter = (fc_simd)((before | CASE_BIT) - 'a' < (fc_simd){0} + 26);
-        const fc_simd after_digit = (fc_simd)(before - '0' < (fc_simd){0} + 10);
+        const fc_simd after_letter = (fc_simd)((before | CASE_BIT) - 'a' < (fc_simd){} + 26);
+        const fc_simd after_digit = (fc_simd)(before - '0' < (fc_simd){} + 10);
         const fc_simd inside_word = after_letter | after_digit;
-        fc_simd wanted = {0};
+        fc_simd wanted = {};
         for (uint32_t i = 0; i < firsts->count; i++)
             wanted |= (fc_simd)((bytes | CASE_BIT) == firsts->letters[i]);
         unsigned first = fc_simd_first((wanted & ~inside_word) | (bytes & NON_ASCII_BIT));

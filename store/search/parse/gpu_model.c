@@ -4,8 +4,8 @@
 #include "store/util/ascii.h"
 
 /* These are words of their own, even if they are joined to the model's name. */
-static const char *const brands[] = {"rtx", "gtx", "nvidia", "tesla", "geforce", NULL};
-static const char *const form_factors[] = {"sxm", "pcie", "nvl", NULL};
+static const char *const brands[] = {"rtx", "gtx", "nvidia", "tesla", "geforce", nullptr};
+static const char *const form_factors[] = {"sxm", "pcie", "nvl", nullptr};
 
 /* A name without its hyphens. */
 struct words {

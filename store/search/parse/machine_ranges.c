@@ -147,7 +147,7 @@ static bool read_coordinates(struct fc_span text, struct fc_point *out)
  * own name may have brackets or a comma. */
 static struct fc_town find_town(struct fc_span text)
 {
-    const struct fc_town town = fc_town_find(text, NULL);
+    const struct fc_town town = fc_town_find(text, nullptr);
     const bool has_brackets = fc_span_ends(text, ")");
     const uint8_t *mark = memrchr(text.data, has_brackets ? '(' : ',', text.len);
     if (town.country || !mark)
@@ -181,7 +181,7 @@ bool fc_circle_read(struct fc_span text, struct fc_circle *out)
     }
     out->name = text;
     out->town = find_town(text);
-    out->has_centre = out->town.country != NULL;
+    out->has_centre = out->town.country != nullptr;
     out->centre = out->town.point;
     return true;
 }

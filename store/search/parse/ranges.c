@@ -136,7 +136,7 @@ static bool read_amounts(struct fc_span text, struct amounts *out)
 {
     struct fc_range_ends ends;
     *out = (struct amounts){.high = INFINITY, .unit = FC_PER_NOTHING};
-    const uint8_t *slash = text.len > 0 ? memchr(text.data, '/', text.len) : NULL;
+    const uint8_t *slash = text.len > 0 ? memchr(text.data, '/', text.len) : nullptr;
     double scale = 1;
     if (slash) {
         const size_t len = (size_t)(slash - text.data);
@@ -231,7 +231,7 @@ bool fc_range_bbox(struct fc_span text, struct fc_bbox *out)
     for (size_t side = 0; side < SIDES; side++) {
         struct fc_span number = text;
         if (side != NORTH) {
-            const uint8_t *comma = text.len > 0 ? memchr(text.data, ',', text.len) : NULL;
+            const uint8_t *comma = text.len > 0 ? memchr(text.data, ',', text.len) : nullptr;
             if (!comma)
                 return false;
             number.len = (size_t)(comma - text.data);

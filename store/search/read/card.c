@@ -24,27 +24,28 @@ size_t fc_card_pack(const struct fc_document *document, uint8_t *out)
     size_t at = pack_value(out, 0, FC_CARD_MODIFIED, about->modified);
     at = pack_value(out, at, FC_CARD_VALID_FROM, about->valid_from);
     at = pack_value(out, at, FC_CARD_VALID_UNTIL, about->valid_until);
-    at = pack_value(out, at, FC_CARD_LIFECYCLE, about->lifecycle ? about->lifecycle->code : NULL);
+    at =
+        pack_value(out, at, FC_CARD_LIFECYCLE, about->lifecycle ? about->lifecycle->code : nullptr);
     at = pack_value(out, at, FC_CARD_SERVICE_WARNING,
                     fc_service_status_warning(about->service_status));
-    at = pack_value(out, at, FC_CARD_PROOF, is_signed ? document->proof : NULL);
+    at = pack_value(out, at, FC_CARD_PROOF, is_signed ? document->proof : nullptr);
     for (unsigned role = 0; role < FC_JURISDICTION_ROLES; role++)
         if (about->jurisdictions.unstated >> role & 1)
             at = pack_value(out, at, FC_CARD_UNSTATED,
                             fc_jurisdiction_role_name((enum fc_jurisdiction_role)role));
     for (uint32_t i = 0; i < about->licenses.count; i++)
         at = pack_value(out, at, FC_CARD_LICENSE,
-                        fc_desc_value_name(&about->licenses.items[i], NULL, about->language));
+                        fc_desc_value_name(&about->licenses.items[i], nullptr, about->language));
     for (uint32_t i = 0; i < about->formats.count; i++)
         at = pack_value(out, at, FC_CARD_FORMAT,
-                        fc_desc_value_name(&about->formats.items[i], NULL, about->language));
+                        fc_desc_value_name(&about->formats.items[i], nullptr, about->language));
     return at;
 }
 
 /* The size of a card's first value, including its field byte, or 0 if it has no complete value. */
 static size_t first_value_bytes(struct fc_span card)
 {
-    const uint8_t *end = card.len > 1 ? memchr(card.data + 1, '\0', card.len - 1) : NULL;
+    const uint8_t *end = card.len > 1 ? memchr(card.data + 1, '\0', card.len - 1) : nullptr;
     return end ? (size_t)(end - card.data) + 1 : 0;
 }
 
@@ -75,5 +76,5 @@ const char *fc_card_next(struct fc_span *rest, enum fc_card_field field)
         if (wanted)
             return text;
     }
-    return NULL;
+    return nullptr;
 }

@@ -12,7 +12,7 @@ void fc_conversion_init(struct fc_conversion *conversion, const struct fc_exchan
                         unsigned target)
 {
     const double *per_euro = exchange->rates.per_euro;
-    *conversion = (struct fc_conversion){0};
+    *conversion = (struct fc_conversion){};
     if (exchange->state != FC_EXCHANGE_CURRENT || per_euro[target] == 0)
         return;
     conversion->target = target;
@@ -87,10 +87,10 @@ void fc_conversion_extend_json(const struct fc_conversion *conversion,
                                const struct fc_exchange *exchange, struct fc_span monthly,
                                struct fc_buf *out)
 {
-    struct fc_json_value *value = NULL;
+    struct fc_json_value *value = nullptr;
     struct fc_converted_cost cost;
     const uint8_t *end = memrchr(monthly.data, '}', monthly.len);
-    out->failed |= fc_json_parse(monthly, &value, NULL) == FC_E_NOMEM;
+    out->failed |= fc_json_parse(monthly, &value, nullptr) == FC_E_NOMEM;
     const uint64_t cents = (uint64_t)llround(fc_json_as_real(fc_json_get(value, "amount")) * 100);
     if (end && fc_conversion_cost(conversion, fc_json_get_text(value, "currency"), cents, &cost)) {
         fc_buf_put(out, fc_span(monthly.data, (size_t)(end - monthly.data)));

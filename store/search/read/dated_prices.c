@@ -105,11 +105,11 @@ const struct fc_price_values *fc_dated_prices_find(const struct fc_dated_prices 
                                                    uint32_t doc)
 {
     if (prices->count == 0)
-        return NULL;
+        return nullptr;
     const struct fc_dated_price wanted = {.doc = doc};
     const struct fc_dated_price *found =
         bsearch(&wanted, prices->items, prices->count, sizeof wanted, compare_docs);
-    return found ? &found->values : NULL;
+    return found ? &found->values : nullptr;
 }
 
 enum fc_err fc_dated_prices_get(struct fc_search_run *part, const struct fc_dated_prices **out)

@@ -31,7 +31,7 @@ static struct fc_span page_key(const void *ctx, size_t index, uint8_t key_buf[FC
     const struct prefetch_request *request = ctx;
     uint32_t doc = request->docs[index];
     if (fc_run_locate(request->caller, &doc) != request->part)
-        return (struct fc_span){0};
+        return (struct fc_span){};
     struct fc_index_key key = fc_index_key_page(doc);
     return fc_span(memcpy(key_buf, key.b, key.len), key.len);
 }
@@ -43,7 +43,7 @@ static struct fc_span entry_key(const void *ctx, size_t index, uint8_t key_buf[F
     uint32_t doc = request->docs[index];
     if (fc_run_locate(request->caller, &doc) != request->part ||
         fc_run_doc(request->part, doc, &location) != FC_OK)
-        return (struct fc_span){0}; /* the error is reported when it is read */
+        return (struct fc_span){}; /* the error is reported when it is read */
     struct fc_entry_key key = fc_entry_key(location.generation, &location.key_hash);
     return fc_span(memcpy(key_buf, key.b, sizeof key.b), sizeof key.b);
 }
@@ -170,7 +170,7 @@ enum fc_err fc_run_cached_hit(struct fc_search_run *run, uint32_t doc,
                               struct fc_run_text *text, const struct fc_cached_hit **cached)
 {
     struct fc_query_memory *memory = run->memory;
-    *cached = NULL;
+    *cached = nullptr;
     if (entry->state != FC_CONTENT_PRESENT)
         return FC_OK;
     if (!memory->cache)
@@ -197,10 +197,10 @@ enum fc_err fc_run_cached_hit(struct fc_search_run *run, uint32_t doc,
 static enum fc_err load_display_fields(struct fc_search_run *run, uint32_t doc,
                                        const struct fc_cached_hit **cached)
 {
-    struct fc_run_text text = {0};
+    struct fc_run_text text = {};
     struct fc_index_doc location;
     struct fc_entry entry;
-    *cached = NULL;
+    *cached = nullptr;
     run = fc_run_locate(run, &doc);
     enum fc_err err = fc_run_doc(run, doc, &location);
     if (err == FC_OK)
@@ -271,7 +271,7 @@ static struct fc_span make_one_line(struct fc_search_run *run, struct fc_span te
 {
     uint8_t *out = fc_run_take(run, (text.len < max ? text.len : max) + 1);
     if (!out)
-        return fc_span(NULL, 0);
+        return fc_span(nullptr, 0);
     size_t len = clean_prefix_length(text, max), last_word_end = 0;
     if (len > 0)
         memcpy(out, text.data, len);
@@ -301,14 +301,14 @@ static struct fc_span make_one_line(struct fc_search_run *run, struct fc_span te
 
 struct fc_span fc_run_one_line(struct fc_search_run *run, struct fc_span text)
 {
-    return text.data ? make_one_line(run, text, FC_QUERY_SNIPPET_BYTES) : (struct fc_span){0};
+    return text.data ? make_one_line(run, text, FC_QUERY_SNIPPET_BYTES) : (struct fc_span){};
 }
 
 enum fc_err fc_run_name(struct fc_search_run *run, uint32_t doc, struct fc_span *name)
 {
     const struct fc_cached_hit *cached;
     enum fc_err err = load_display_fields(run, doc, &cached);
-    *name = err == FC_OK && cached ? fc_run_one_line(run, cached->name) : (struct fc_span){0};
+    *name = err == FC_OK && cached ? fc_run_one_line(run, cached->name) : (struct fc_span){};
     return err;
 }
 

@@ -65,7 +65,7 @@ static enum fc_err read_candidate(struct fc_search_run *run, uint32_t doc, struc
     struct fc_index_doc location;
     struct fc_index_generation generation;
     struct fc_entry entry;
-    const struct fc_cached_hit *cached = NULL;
+    const struct fc_cached_hit *cached = nullptr;
     *candidate = (struct candidate){.duplicate.doc = doc};
     /* A search can cover several replicas. Switch to the one that has the document, and to its
      * numbering. The document's record names its generation, that is, the stored copy of its feed,
@@ -218,7 +218,7 @@ enum fc_err fc_run_duplicates(struct fc_search_run *run, uint32_t doc,
      * among the candidates. */
     uint32_t docs[FC_DUPLICATES_MAX], candidate_count = 0, own_index = FC_DUPLICATES_MAX;
     struct candidate list[FC_DUPLICATES_MAX];
-    struct fc_run_text text = {0};
+    struct fc_run_text text = {};
     size_t namesake_count;
     *count = 0;
     enum fc_err err = list_namesakes(run, doc, docs, &namesake_count);

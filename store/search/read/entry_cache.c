@@ -25,7 +25,7 @@ struct fc_entry_cache *fc_entry_cache_create(struct fc_cache_budget *budget)
     /* The size is fixed, so it is both the amount to claim and this cache's own limit. */
     const size_t bytes = sizeof(struct fc_entry_cache);
     struct fc_entry_cache *cache =
-        fc_cache_claim_fits(&claim, bytes, bytes) ? calloc(1, bytes) : NULL;
+        fc_cache_claim_fits(&claim, bytes, bytes) ? calloc(1, bytes) : nullptr;
     if (cache) {
         cache->claim = claim;
         fc_cache_claim_set(&cache->claim, bytes);

@@ -57,7 +57,7 @@ static enum fc_err read_visible(struct fc_search_counts *counts)
 
 enum fc_err fc_search_counts_create(struct fc_replica *replica, struct fc_search_counts **out)
 {
-    *out = NULL;
+    *out = nullptr;
     if (fc_replica_index_state(replica) != FC_INDEX_READY)
         return FC_E_MISSING;
     struct fc_search_counts *counts = calloc(1, sizeof *counts);

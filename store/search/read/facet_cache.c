@@ -93,7 +93,7 @@ static struct fc_span list_of(const struct column *column, size_t code)
 {
     const struct value_list *entry = &column->entries[code];
     return entry->len > 0 ? fc_span(column->lists.data + entry->at, entry->len)
-                          : (struct fc_span){0};
+                          : (struct fc_span){};
 }
 
 /* -- loading ----------------------------------------------------------------------------------- */
@@ -241,7 +241,7 @@ static struct chunk *find_chunk(struct fc_facet_cache *cache, uint32_t number)
     for (size_t i = 0; i < cache->count; i++)
         if (cache->chunks[i].number == number)
             return &cache->chunks[i];
-    return NULL;
+    return nullptr;
 }
 
 /* Brings a chunk up to date. Returns FC_E_MISSING if the cache is full, or the search has loaded

@@ -56,10 +56,11 @@ static void add_provider_vote(struct fc_span value, const struct fc_document *do
 static enum fc_err sample_document(struct fc_search_run *run, uint32_t doc, enum fc_facet facet,
                                    struct fc_span value, struct votes *votes)
 {
-    struct fc_run_text text = {0};
-    struct fc_document document = {0};
+    struct fc_run_text text = {};
+    struct fc_document document = {};
     enum fc_err err = fc_run_content(run, doc, &text);
-    bool is_parsed = err == FC_OK && fc_run_text_read(run, &text, &document, NULL, NULL) == FC_OK;
+    bool is_parsed =
+        err == FC_OK && fc_run_text_read(run, &text, &document, nullptr, nullptr) == FC_OK;
     if (is_parsed && facet == FC_FACET_PROVIDER)
         add_provider_vote(value, &document, votes);
     else if (is_parsed && facet == FC_FACET_LABEL)
@@ -85,7 +86,7 @@ static const char *most_common_spelling(const struct votes *votes)
             most = same;
         }
     }
-    return votes->count > 0 ? votes->names[best] : NULL;
+    return votes->count > 0 ? votes->names[best] : nullptr;
 }
 
 static enum fc_err sample_documents(struct fc_search_run *run, enum fc_facet facet,

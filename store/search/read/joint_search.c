@@ -68,7 +68,7 @@ enum fc_err fc_part_lift_all(const struct fc_search_run *part, struct fc_docs **
         if (err == FC_OK)
             err = fc_part_lift(part, part_docs[i], &joint[i]);
         fc_docs_destroy(part_docs[i]);
-        part_docs[i] = NULL;
+        part_docs[i] = nullptr;
     }
     return err;
 }

@@ -54,7 +54,7 @@ static void clear_columns(struct fc_key_columns *columns)
     free((void *)columns->chunks);
     free(columns->feeds);
     fc_cache_claim_set(&columns->claim, 0);
-    *columns = (struct fc_key_columns){0};
+    *columns = (struct fc_key_columns){};
 }
 
 static void drop_unused_chunks(struct fc_key_columns *columns, const struct fc_docs *seen)
@@ -64,7 +64,7 @@ static void drop_unused_chunks(struct fc_key_columns *columns, const struct fc_d
         if (columns->chunks[i] && fc_docs_chunk(seen, i) != i) {
             fc_cache_claim_set(&columns->claim, columns->claim.bytes - sizeof(struct fc_key_chunk));
             free(columns->chunks[i]);
-            columns->chunks[i] = NULL;
+            columns->chunks[i] = nullptr;
         }
     }
 }
@@ -128,7 +128,7 @@ static enum fc_err list_docs(struct filling *filling)
  * FC_DOC_PAGE consecutive documents, so it is fetched once for all of them. */
 static enum fc_err read_hashes(const struct filling *filling)
 {
-    struct fc_span row = {0};
+    struct fc_span row = {};
     struct fc_index_doc location;
     uint32_t page = UINT32_MAX;
     for (size_t i = 0; i < filling->count; i++) {
@@ -207,7 +207,7 @@ static struct slot *find_slot(struct slot *slots, size_t slot_count, uint32_t ha
     for (unsigned i = 0; i < PROBES_MAX; i++, slot++)
         if (slot->hash == hash || slot->hash == 0)
             return slot;
-    return NULL;
+    return nullptr;
 }
 
 /* Reads up to BATCH rows from the scan, and caches each row's version for the document with the
@@ -230,7 +230,7 @@ static bool join_batch(const struct filling *filling, struct slot *slots, size_t
 
     for (size_t i = 0; i < row_count; i++) {
         const struct slot *slot = find_slot(slots, slot_count, rows[i].hash);
-        rows[i].cached = slot && slot->hash ? version_of(filling, slot->doc) : NULL;
+        rows[i].cached = slot && slot->hash ? version_of(filling, slot->doc) : nullptr;
         __builtin_prefetch(rows[i].cached);
     }
 

@@ -161,7 +161,7 @@ static enum fc_err walk_range(struct walk *walk, const struct fc_key_range *rang
     const struct fc_index_key last = store_key_at(walk, range->generation, &range->last);
     struct fc_index_key upper_bound = last;
     const struct fc_search_run *run = walk->ranges.run;
-    struct fc_kv_cursor *cursor = NULL;
+    struct fc_kv_cursor *cursor = nullptr;
     struct fc_span key, value;
     enum fc_err err;
     if (walk->ranges.by_time)
@@ -231,7 +231,7 @@ static enum fc_err read_position(const struct walk *walk, uint32_t doc, struct f
 {
     struct fc_index_doc location;
     struct fc_index_generation owner;
-    struct fc_entry entry = {0};
+    struct fc_entry entry = {};
     uint64_t time_ms = 0;
     enum fc_err err = fc_run_doc(walk->ranges.run, doc, &location);
     if (err == FC_OK)
@@ -292,7 +292,7 @@ static struct fc_key_range *sort_ranges(const struct fc_key_ranges *ranges)
 {
     struct fc_key_range *sorted = calloc(ranges->count + 1, sizeof *sorted);
     if (!sorted)
-        return NULL;
+        return nullptr;
     for (size_t i = 0; i < ranges->count; i++) {
         sorted[i] = ranges->list[i];
         sorted[i].rank = (uint32_t)i; /* in the copy, this is the original index */
@@ -372,7 +372,7 @@ enum fc_err fc_key_order_page(const struct fc_query_matches *matches, const stru
     walk.backward = above * backward_cost < below;
     walk.skip = walk.backward ? above : below;
     enum fc_err err = fc_replica_rows_each(matches->run->replica, add_feed_ranges, &walk);
-    struct fc_key_range *sorted = NULL;
+    struct fc_key_range *sorted = nullptr;
     if (err == FC_OK) {
         sorted = sort_ranges(&walk.ranges);
         if (!sorted)
@@ -438,7 +438,7 @@ static enum fc_err apply_kept_ranges(struct walk *walk, struct fc_docs *docs, en
     if (err == FC_OK)
         err = walk_kept(walk, kept);
     if (err == FC_E_BOUND) {
-        fc_docs_and(kept, NULL); /* empties it */
+        fc_docs_and(kept, nullptr); /* empties it */
         err = fc_key_ranges_filter(&walk->ranges, kept);
     }
     fc_docs_and(docs, kept);

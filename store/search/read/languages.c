@@ -73,7 +73,7 @@ static enum fc_err load_marked(struct fc_search_run *run, uint8_t mark, struct f
 enum fc_err fc_run_spoken(struct fc_search_run *run, int language, const struct fc_docs **docs)
 {
     struct fc_spoken *spoken = open_language_cache(run);
-    *docs = NULL;
+    *docs = nullptr;
     if (!spoken)
         return FC_E_NOMEM;
     const enum fc_err err = load_marked(run, (uint8_t)(1 + language), &spoken->docs[language]);
@@ -125,11 +125,11 @@ static enum fc_err language_bits(struct fc_search_run *run, int language,
 {
     const uint8_t term[2] = {FC_TERM_LANGUAGE, (uint8_t)(1 + language)};
     struct fc_spoken *spoken = open_language_cache(run);
-    *bits = spoken ? spoken->merged[language] : NULL;
+    *bits = spoken ? spoken->merged[language] : nullptr;
     if (*bits)
         return FC_OK;
 
-    struct fc_docs_bits *loaded = spoken ? calloc(run->merged_count + 1, sizeof *loaded) : NULL;
+    struct fc_docs_bits *loaded = spoken ? calloc(run->merged_count + 1, sizeof *loaded) : nullptr;
     enum fc_err err = loaded ? FC_OK : FC_E_NOMEM;
     /* The mask UINT64_MAX prefetches the term's rows in all chunks. */
     fc_run_prefetch_item(run, FC_TIER_TEXT, fc_span(term, sizeof term), UINT64_MAX);
@@ -189,7 +189,7 @@ enum fc_err fc_run_spoken_pending(struct fc_search_run *run, uint8_t tier, struc
     enum fc_err err = in_other_languages ? FC_OK : FC_E_NOMEM;
     for (; languages && err == FC_OK && fc_docs_count(in_other_languages) > 0;
          languages &= languages - 1) {
-        const struct fc_docs *spoken = NULL;
+        const struct fc_docs *spoken = nullptr;
         err = fc_run_spoken(run, __builtin_ctz(languages), &spoken);
         fc_docs_minus(in_other_languages, spoken);
     }

@@ -22,7 +22,7 @@ enum fc_err fc_run_written_name(struct fc_search_run *run, uint32_t doc, struct 
 static enum fc_err find_written(struct fc_name_reader *reader, uint32_t doc, struct fc_span *name)
 {
     enum { STEPS_MAX = 6, KEY_BYTES = 1 + sizeof doc };
-    struct fc_span found = {0};
+    struct fc_span found = {};
     enum fc_err err = FC_OK;
     bool steps = reader->written && doc - reader->written_doc - 1 < STEPS_MAX;
     if (!reader->written)
@@ -46,7 +46,7 @@ static enum fc_err read_row(struct fc_name_reader *reader, uint32_t doc)
 {
     enum { CACHE_LINE_BYTES = 64 };
     const enum fc_err err = fc_run_row(reader->part, doc, &reader->row);
-    const struct fc_span row = err == FC_OK && reader->is_dense ? reader->row : (struct fc_span){0};
+    const struct fc_span row = err == FC_OK && reader->is_dense ? reader->row : (struct fc_span){};
     for (size_t at = 0; at < row.len; at += CACHE_LINE_BYTES)
         __builtin_prefetch(row.data + at);
     reader->row_number = doc / FC_DOC_PAGE;

@@ -5,7 +5,7 @@ void fc_cached_postings_finish(struct fc_cached_postings *postings)
     for (unsigned tier = 0; tier < FC_TIERS; tier++)
         fc_docs_destroy(postings->tiers[tier]);
     fc_buf_finish(&postings->words);
-    *postings = (struct fc_cached_postings){0};
+    *postings = (struct fc_cached_postings){};
 }
 
 static void finish_value(void *postings)
@@ -33,7 +33,7 @@ static const struct fc_cached_postings *move_into_cache(struct fc_cache *cache, 
     struct fc_cached_postings *cached = fc_cache_add(cache, key, sizeof *cached, bytes);
     if (cached) {
         *cached = *postings;
-        *postings = (struct fc_cached_postings){0};
+        *postings = (struct fc_cached_postings){};
     }
     return cached;
 }
@@ -47,7 +47,7 @@ const struct fc_cached_postings *fc_postings_cache_move(struct fc_cache *cache, 
 void fc_postings_cache_copy(struct fc_cache *cache, struct fc_span key,
                             struct fc_docs *const tiers[FC_TIERS])
 {
-    struct fc_cached_postings copy = {0};
+    struct fc_cached_postings copy = {};
     size_t bytes = bytes_of(tiers);
     /* One value may take at most an eighth of the cache. */
     if (bytes > cache->kind->bytes_max / 8)

@@ -16,7 +16,7 @@ struct fc_query_result *fc_run_result(void)
 {
     struct result_storage *storage = calloc(1, sizeof *storage);
     if (!storage)
-        return NULL;
+        return nullptr;
     storage->result.next_change_ms = UINT64_MAX;
     return &storage->result;
 }
@@ -33,9 +33,9 @@ void *fc_run_take(struct fc_search_run *run, size_t size)
 /* Copies bytes into the result's memory. */
 struct fc_span fc_run_keep(struct fc_search_run *run, struct fc_span bytes)
 {
-    uint8_t *copy = bytes.len ? fc_run_take(run, bytes.len) : NULL;
+    uint8_t *copy = bytes.len ? fc_run_take(run, bytes.len) : nullptr;
     if (!copy)
-        return (struct fc_span){0};
+        return (struct fc_span){};
     memcpy(copy, bytes.data, bytes.len);
     return fc_span(copy, bytes.len);
 }
@@ -74,7 +74,7 @@ void fc_query_result_destroy(struct fc_query_result *result)
 
 const char *fc_query_source_name(enum fc_query_source source)
 {
-    static const char *const names[] = {[FC_SAID_NOWHERE] = NULL,
+    static const char *const names[] = {[FC_SAID_NOWHERE] = nullptr,
                                         [FC_SAID_DOCUMENT] = "document",
                                         [FC_SAID_PROVIDER] = "provider",
                                         [FC_SAID_MEMBER] = "certificate"};

@@ -44,7 +44,7 @@ void fc_run_pending(struct fc_search_run *run, uint8_t tag, struct fc_span item,
                     struct fc_docs *docs)
 {
     /* The hash table only finds complete items. Without it, all rows are scanned. */
-    const struct fc_unmerged_items *all = NULL;
+    const struct fc_unmerged_items *all = nullptr;
     if (!prefix && run->pending_count > 0)
         all = fc_unmerged_get(run);
     if (all) {
@@ -152,7 +152,7 @@ static struct fc_span item_key(const void *ctx, size_t position,
     const struct item *item = ctx;
     const uint32_t chunk = item->merged_chunks[position];
     if (!(item->chunks & fc_word_chunk(chunk)))
-        return (struct fc_span){0};
+        return (struct fc_span){};
     struct fc_index_key key = fc_index_key_item(item->tag, chunk, item->bytes);
     return fc_span(memcpy(key_buf, key.b, key.len), key.len);
 }

@@ -134,10 +134,10 @@ enum fc_err fc_run_by_name(struct fc_search_run *run, const struct fc_name_curso
     if (fc_run_sorts_folded(run))
         return fc_run_by_folded_name(run, cursor, wanted, list, count);
 
-    struct fc_collation *collation = NULL;
+    struct fc_collation *collation = nullptr;
     struct named_doc start = {.doc = cursor->doc};
     struct selection selection = {.ascending = run->query->sort == FC_QUERY_NAME_UP,
-                                  .start = cursor->given ? &start : NULL,
+                                  .start = cursor->given ? &start : nullptr,
                                   .heap = malloc(wanted * sizeof *selection.heap),
                                   .wanted = wanted};
     enum fc_err err =

@@ -113,7 +113,7 @@ static enum fc_err select_names(struct fc_search_run *run, const struct fc_docs 
 {
     size_t total = (size_t)fc_docs_count(docs);
     uint32_t *list = malloc((total + 1) * sizeof *list), row_number = UINT32_MAX;
-    struct fc_span row = {0};
+    struct fc_span row = {};
     struct fc_index_doc location;
     if (!list)
         return FC_E_NOMEM;
@@ -200,7 +200,7 @@ static struct cached_walk *get_cached_walk(struct fc_search_run *run, bool ascen
     if (run->number != 0 && !memory->walks)
         memory->walks = calloc(1, sizeof *memory->walks);
     if (run->number == 0 || !memory->walks)
-        return NULL;
+        return nullptr;
     struct cached_walk *walk = &memory->walks->by_direction[ascending];
     if (walk->commit != run->number)
         walk->count = 0;
@@ -238,8 +238,8 @@ static enum fc_err walk_rows(struct fc_search_run *run, struct fc_index_key at,
                              struct cached_walk *walk, struct collector *collector)
 {
     bool ascending = run->query->sort == FC_QUERY_NAME_UP;
-    struct fc_kv_cursor *cursor = NULL;
-    struct fc_span key = {0};
+    struct fc_kv_cursor *cursor = nullptr;
+    struct fc_span key = {};
     enum fc_err err = fc_kv_cursor_open(run->txn, FC_TABLE_INDEX, &cursor);
     if (err != FC_OK)
         return err;
@@ -257,7 +257,7 @@ static enum fc_err walk_rows(struct fc_search_run *run, struct fc_index_key at,
             memcpy(walk->last.b, key.data, key.len);
             walk->last.len = key.len;
         } else {
-            walk = NULL; /* stop caching, so that the cached rows have no gap */
+            walk = nullptr; /* stop caching, so that the cached rows have no gap */
         }
         err = collect_if_match(run, collector, doc);
     }
@@ -274,7 +274,7 @@ static enum fc_err walk_merged(struct fc_search_run *run, struct selection *sele
     bool ascending = selection->ascending;
     /* By default, start before all name rows or, if descending, after them. */
     struct fc_index_key at = {.len = 1, .b = {ascending ? FC_INDEX_NAME : FC_INDEX_NAME + 1}};
-    struct cached_walk *walk = from ? NULL : get_cached_walk(run, ascending);
+    struct cached_walk *walk = from ? nullptr : get_cached_walk(run, ascending);
     struct collector collector = {calloc(run->merged_count + 1, sizeof *collector.found),
                                   selection->names, selection->wanted};
     enum fc_err err = collector.found ? FC_OK : FC_E_NOMEM;
@@ -350,7 +350,7 @@ enum fc_err fc_run_by_folded_name(struct fc_search_run *run, const struct fc_nam
                                   uint32_t wanted, struct fc_ranked *list, uint32_t *count)
 {
     struct named_doc start;
-    struct selection selection = {.start = cursor->given ? &start : NULL,
+    struct selection selection = {.start = cursor->given ? &start : nullptr,
                                   .ascending = run->query->sort == FC_QUERY_NAME_UP,
                                   .wanted = wanted};
     bool has_few_matches = fc_docs_count(run->found) <= run->memory->names_read_max;

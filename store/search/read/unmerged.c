@@ -84,12 +84,12 @@ static struct fc_unmerged_items *create_items(const struct fc_search_run *run)
 {
     struct fc_unmerged_items *items = calloc(1, sizeof *items);
     if (!items)
-        return NULL;
+        return nullptr;
     items->commit = run->number;
     items->list = calloc(count_items(run) + (size_t)1, sizeof *items->list);
     if (!items->list || !add_all_items(run, items)) {
         fc_unmerged_items_destroy(items);
-        return NULL;
+        return nullptr;
     }
     return items;
 }
@@ -102,7 +102,7 @@ const struct fc_unmerged_items *fc_unmerged_get(struct fc_search_run *run)
     struct fc_unmerged_items **cached = run->number ? &run->memory->unmerged : &run->unmerged;
     if (*cached && (*cached)->commit != run->number) {
         fc_unmerged_items_destroy(*cached);
-        *cached = NULL;
+        *cached = nullptr;
     }
     if (!*cached)
         *cached = create_items(run);
@@ -134,7 +134,7 @@ void fc_unmerged_find(const struct fc_search_run *run, const struct fc_unmerged_
 
 static bool part_has_word(struct fc_search_run *run, struct fc_span word)
 {
-    const struct fc_unmerged_items *items = run->pending_count > 0 ? fc_unmerged_get(run) : NULL;
+    const struct fc_unmerged_items *items = run->pending_count > 0 ? fc_unmerged_get(run) : nullptr;
     bool found = false;
     for (uint8_t tier = 0; items && tier < FC_TIERS && !found; tier++) {
         uint32_t hash, first = first_with_hash(items, tier, word, &hash);

@@ -21,7 +21,7 @@ static enum fc_err advance_cursor(struct fc_column_walk *walk)
     const struct fc_index_key wanted = fc_index_key_column(walk->column, walk->page);
     const size_t prefix_len = wanted.len - sizeof walk->page;
     const bool is_next = walk->cursor && walk->cursor_page + 1 == walk->page;
-    struct fc_span key = {0};
+    struct fc_span key = {};
     enum fc_err err =
         walk->cursor ? FC_OK : fc_kv_cursor_open(walk->run->txn, FC_TABLE_INDEX, &walk->cursor);
     if (err == FC_OK)
@@ -72,8 +72,8 @@ bool fc_column_walk_next(struct fc_column_walk *walk)
     walk->next_page = walk->page + 1;
     if (!walk->cursor || walk->cursor_page < walk->page)
         walk->err = advance_cursor(walk);
-    walk->row = walk->cursor_page == walk->page ? walk->cursor_row : (struct fc_span){0};
-    walk->values = walk->row.len > 0 ? fc_column_page_values(walk->row, walk->scratch) : NULL;
+    walk->row = walk->cursor_page == walk->page ? walk->cursor_row : (struct fc_span){};
+    walk->values = walk->row.len > 0 ? fc_column_page_values(walk->row, walk->scratch) : nullptr;
     if (walk->row.len > 0 && !walk->values)
         walk->err = FC_E_CORRUPT;
     for (size_t at = 0; at < walk->row.len; at += CACHE_LINE_BYTES)
@@ -110,7 +110,7 @@ static enum fc_err flush_bits(struct matches *matches, uint32_t next_chunk)
  * wraps around in the subtraction, so one comparison tests both ends. */
 static uint32_t match_group(const uint8_t *values, uint32_t low, uint32_t width)
 {
-    fc_column_lanes bits = {1, 2, 4, 8}, found = {0};
+    fc_column_lanes bits = {1, 2, 4, 8}, found = {};
     for (size_t i = 0; i < FC_COLUMN_GROUP; i += 4, bits <<= 4)
         found |= bits & (fc_column_lanes)(fc_column_load(values + (4 * i)) - low <= width);
     return found[0] | found[1] | found[2] | found[3];

@@ -11,7 +11,7 @@
 
 /* This many documents are tested together. Such a group never spans two pages or chunks. */
 enum { FC_COLUMN_GROUP = 32, FC_COLUMN_GROUPS = FC_COLUMN_PAGE / FC_COLUMN_GROUP };
-_Static_assert(FC_COLUMN_PAGE % FC_COLUMN_GROUP == 0, "a page has whole groups");
+static_assert(FC_COLUMN_PAGE % FC_COLUMN_GROUP == 0, "a page has whole groups");
 
 /* Visits the pages that have any of `docs`, in order. Set the first three members, and zero the
  * rest. */

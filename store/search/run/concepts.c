@@ -61,7 +61,7 @@ static enum fc_err collect_postings(struct fc_search_run *run, struct word_choic
     enum fc_err err = FC_OK;
     struct fc_concept_word word;
     for (uint32_t i = 0; err == FC_OK && fc_concept_word(choice.concept, i, &word); i++) {
-        struct fc_docs *tiers[FC_TIERS] = {0};
+        struct fc_docs *tiers[FC_TIERS] = {};
         struct fc_phrase_stems terms;
         if (word.loose != choice.ambiguous || word.variant ||
             (choice.languages && !(choice.languages & 1U << word.language)))
@@ -72,7 +72,7 @@ static enum fc_err collect_postings(struct fc_search_run *run, struct word_choic
         if (choice.languages && terms.len > 0 &&
             terms.words > 1) { /* its words apart are no synonym */
             fc_docs_destroy(tiers[FC_TIER_DETAIL]);
-            tiers[FC_TIER_DETAIL] = NULL;
+            tiers[FC_TIER_DETAIL] = nullptr;
         }
         if (err != FC_OK || fc_tiers_empty(tiers)) {
             fc_tiers_finish(tiers);
@@ -102,7 +102,7 @@ static enum fc_err get_postings(struct fc_search_run *run, struct word_choice ch
         fc_cache_enter(cache, run->number);
         run->has_concepts = true;
     }
-    *postings = bypass_cache ? NULL : fc_cache_find(cache, key);
+    *postings = bypass_cache ? nullptr : fc_cache_find(cache, key);
     if (*postings)
         return FC_OK;
 
@@ -158,7 +158,7 @@ static void report_words(struct fc_search_run *run, uint16_t concept, enum conce
  * terms that follow. */
 static enum fc_err merge_word_lists(struct fc_buf *words, struct fc_span more)
 {
-    struct fc_buf joined = {0};
+    struct fc_buf joined = {};
     struct fc_span old = fc_buf_span(words);
     while (old.len > 0 || more.len > 0) {
         const bool both_remain = old.len > 0 && more.len > 0;
@@ -188,10 +188,10 @@ static enum fc_err add_concept(struct fc_search_run *run, uint16_t concept, enum
     if (use == NARROWER)
         tier_count = FC_TIER_KEYWORD + 1;
 
-    struct fc_buf words = {0};
+    struct fc_buf words = {};
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++) {
-        struct fc_cached_postings scratch = {0};
+        struct fc_cached_postings scratch = {};
         const struct fc_cached_postings *postings;
         err = get_postings(run->parts[i], (struct word_choice){concept, use == AMBIGUOUS, 0},
                            &scratch, &postings);
@@ -247,8 +247,8 @@ static enum fc_err add_proper_names(struct fc_search_run *run, uint16_t concept,
     for (uint32_t i = 0; err == FC_OK && fc_concept_word(concept, i, &name); i++) {
         struct fc_word_reader reader = fc_word_reader(name.text);
         struct fc_word word;
-        struct fc_unit found = {0};
-        if (name.language != fc_stem_language(NULL) || !fc_word_next(&reader, &word) ||
+        struct fc_unit found = {};
+        if (name.language != fc_stem_language(nullptr) || !fc_word_next(&reader, &word) ||
             word.end < name.text.len || !is_proper_name(&name) || is_excluded_word(run, name.text))
             continue;
         const uint32_t form_count = run->form_count;
@@ -271,7 +271,7 @@ enum fc_err fc_run_true_synonyms(struct fc_search_run *run, uint16_t concept, ui
     const bool is_name = __builtin_popcount(languages) >= OFFICIAL_LANGUAGES;
     enum fc_err err = is_name ? add_proper_names(run, concept, unit) : FC_OK;
     for (uint32_t i = 0; languages && i < run->part_count && err == FC_OK; i++) {
-        struct fc_cached_postings scratch = {0};
+        struct fc_cached_postings scratch = {};
         const struct fc_cached_postings *postings;
         err = get_postings(run->parts[i], (struct word_choice){concept, false, languages}, &scratch,
                            &postings);
@@ -286,7 +286,7 @@ enum fc_err fc_run_true_synonyms(struct fc_search_run *run, uint16_t concept, ui
 enum fc_err fc_run_synonym(struct fc_search_run *run, const struct fc_concept_word *word,
                            struct fc_span typed, struct fc_unit *unit)
 {
-    struct fc_docs *tiers[FC_TIERS] = {0};
+    struct fc_docs *tiers[FC_TIERS] = {};
     struct fc_phrase_stems terms;
     if (run->query->declined_count > 0 && is_excluded_word(run, word->text))
         return FC_OK;
@@ -323,7 +323,7 @@ enum fc_err fc_run_broader(struct fc_search_run *run, uint16_t concept, uint16_t
 static enum fc_err add_related(struct fc_search_run *run, uint16_t concept, enum concept_use use,
                                struct fc_unit *unit)
 {
-    return add_concept(run, concept, use, NULL, unit);
+    return add_concept(run, concept, use, nullptr, unit);
 }
 
 /* Whether another word of the query means the concept `related`, or is related to it too. One word

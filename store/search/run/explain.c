@@ -48,7 +48,7 @@ static bool contains_form(const struct fc_search_run *run, uint32_t i, const str
 {
     const struct fc_form *form = &run->forms[i];
     return form->len > 2 && run->origins[i].following == 0 &&
-           memmem(word->text, word->len, form->text, form->len) != NULL;
+           memmem(word->text, word->len, form->text, form->len) != nullptr;
 }
 
 /* Returns where the phrase that starts with form `i` ends in the text, or 0 if its other words do
@@ -241,7 +241,7 @@ void fc_run_reasons(struct fc_search_run *run, const struct fc_cached_hit *cache
                     struct fc_query_hit *hit)
 {
     struct fc_query_reason *reasons =
-        run->unit_count > 0 ? fc_run_take(run, run->unit_count * sizeof *reasons) : NULL;
+        run->unit_count > 0 ? fc_run_take(run, run->unit_count * sizeof *reasons) : nullptr;
     uint32_t explained_group = UINT32_MAX; /* the words of a phrase share a group */
     hit->reasons = reasons;
     for (uint32_t i = 0; reasons && i < run->unit_count; i++) {

@@ -130,7 +130,7 @@ enum fc_err fc_identifiers_with_content(const struct fc_query_matches *matches,
 {
     struct fc_search_run *run = matches->run;
     bool all_have_content = !fc_replica_withholds(run->replica) &&
-                            fc_replica_feeds(run->replica, check_complete, NULL) == FC_OK;
+                            fc_replica_feeds(run->replica, check_complete, nullptr) == FC_OK;
     *docs = all_have_content ? fc_docs_copy(run->found) : fc_docs_create();
     if (!*docs)
         return FC_E_NOMEM;

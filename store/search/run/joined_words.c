@@ -71,7 +71,7 @@ static enum fc_err add_joined(struct fc_typed_query *typed, const struct fc_word
     const struct fc_origin origin = run->origin;
     const uint32_t form_count = run->form_count;
     struct fc_expansion_word sense = {.word = *joined};
-    struct fc_unit found = {0};
+    struct fc_unit found = {};
     run->origin = (struct fc_origin){.expansion = fc_run_keep(run, text),
                                      .via = FC_VIA_SPELLING,
                                      .group = origin.group,
@@ -174,7 +174,7 @@ enum fc_err fc_split_word_add(struct fc_typed_query *typed, size_t i, struct fc_
 {
     struct fc_search_run *run = typed->run;
     const struct fc_span word = fc_typed_folded_text(&typed->senses[i].word);
-    struct fc_docs *tiers[FC_TIERS] = {0};
+    struct fc_docs *tiers[FC_TIERS] = {};
     char split[FC_WORD_BYTES_MAX + 1];
     size_t at = 0;
     bool occurs = false;

@@ -25,7 +25,7 @@ static bool is_short_list(const struct fc_search_run *run)
  * adding one gives the number of hits that its facet promised. */
 static enum fc_err count_titled(const struct fc_search_run *run, uint64_t *count)
 {
-    struct fc_docs *titled = NULL;
+    struct fc_docs *titled = nullptr;
     for (uint32_t i = 0; i < run->unit_count; i++) {
         const struct fc_unit *unit = &run->units[i];
         if (!unit->needed)
@@ -64,7 +64,7 @@ static enum fc_err remove_compounds(struct fc_search_run *run, struct fc_span ty
 {
     struct fc_word_reader reader = fc_word_reader(typed);
     struct fc_word word;
-    struct fc_unit compounds = {0};
+    struct fc_unit compounds = {};
     enum fc_err err = FC_OK;
     while (err == FC_OK && fc_docs_count(candidates) > 0 && fc_word_next(&reader, &word))
         err = fc_run_compounds(run, fc_span(word.text, word.len), &compounds);

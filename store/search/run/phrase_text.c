@@ -54,7 +54,7 @@ static enum fc_err search_provider_name(struct fc_search_run *run, uint32_t doc,
                                         struct phrase_search *search)
 {
     struct fc_document_text text = {.tier = FC_TIER_PROVIDER};
-    const struct fc_provider_place *place = NULL;
+    const struct fc_provider_place *place = nullptr;
     struct fc_index_doc row;
     bool names_no_provider = !document->provider && !document->provider_name &&
                              fc_document_is_offer(fc_span_str(document->kind));

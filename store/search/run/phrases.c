@@ -33,7 +33,7 @@ static enum fc_err find_exceptions(struct fc_search_run *run, const struct fc_qu
     in_provider.field = FC_QUERY_PROVIDER;
     if (fc_field_covers_tier(term->field, FC_TIER_PROVIDER)) {
         const uint32_t form_count = run->form_count;
-        err = fc_run_words(run, &in_provider, NULL, docs);
+        err = fc_run_words(run, &in_provider, nullptr, docs);
         run->form_count = form_count;
     } else if (!(*docs = fc_docs_create())) {
         err = FC_E_NOMEM;
@@ -83,7 +83,7 @@ static void add_phrase(struct fc_search_run *run, struct fc_phrase phrase)
 enum fc_err fc_phrases_add_term(struct fc_search_run *run, const struct fc_query_term *term,
                                 bool negated, struct fc_docs *docs)
 {
-    struct fc_phrase phrase = {fc_run_value(run, term), term->field, negated, NULL};
+    struct fc_phrase phrase = {fc_run_value(run, term), term->field, negated, nullptr};
     bool is_decided = false;
     enum fc_err err = find_exceptions(run, term, &phrase.unchecked);
     add_phrase(run, phrase);

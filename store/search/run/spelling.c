@@ -94,7 +94,7 @@ static enum fc_err consider_candidate(struct respelling *state, struct fc_span w
  * skipped if no indexed word starts with those. */
 static enum fc_err try_word(struct respelling *state, struct fc_span word, size_t shared)
 {
-    struct fc_word_places places = {0};
+    struct fc_word_places places = {};
     if (word.len < WORD_BYTES_MIN - 1 || word.len > FC_WORD_BYTES_MAX)
         return FC_OK;
     if (shared <= state->indexed_prefix) {

@@ -88,7 +88,7 @@ static enum fc_err keep_language(struct fc_search_run *run, struct fc_span stem,
 static enum fc_err add_compound_docs(struct fc_search_run *run, struct fc_span stem, int language,
                                      struct fc_docs *tiers[FC_TIERS])
 {
-    struct fc_docs *parts[FC_TIERS] = {0};
+    struct fc_docs *parts[FC_TIERS] = {};
     enum fc_err err = add_marked_term_docs(run, stem, FC_TERM_PART, FC_TIERS, parts);
     /* The less certain parts count only in the first two tiers: names and keywords. */
     if (err == FC_OK)
@@ -133,7 +133,7 @@ static enum fc_err add_abbreviation_docs(struct fc_search_run *run, struct fc_sp
 static enum fc_err drop_urls(struct fc_search_run *run, struct fc_span term,
                              struct fc_docs *tiers[FC_TIERS])
 {
-    struct fc_docs *urls[FC_TIERS] = {0};
+    struct fc_docs *urls[FC_TIERS] = {};
     if (fc_docs_count(tiers[FC_TIER_DETAIL]) == 0)
         return FC_OK;
     enum fc_err err = add_marked_term_docs(run, term, FC_TERM_IN_URL, FC_TIERS, urls);
@@ -185,7 +185,7 @@ static void intersect(struct fc_docs *tiers[FC_TIERS], struct fc_docs *const oth
             fc_docs_and(tiers[tier], other[tier]);
         } else {
             fc_docs_destroy(tiers[tier]);
-            tiers[tier] = NULL;
+            tiers[tier] = nullptr;
         }
     }
 }
@@ -231,7 +231,7 @@ static enum fc_err find_phrase_docs(struct fc_search_run *run, int language,
     enum fc_err err = apart ? FC_OK : FC_E_NOMEM;
     bool meaningful_apart = true;
     for (size_t i = 0; terms.len > 0 && err == FC_OK && (i == 0 || !fc_tiers_empty(tiers)); i++) {
-        struct fc_docs *with_term[FC_TIERS] = {0};
+        struct fc_docs *with_term[FC_TIERS] = {};
         struct fc_span term = fc_span_take(&terms, ' ');
         if (meaningful_apart)
             meaningful_apart = term.len > 2 && !(fc_small_word(term) & 1u << language);
@@ -266,7 +266,7 @@ static enum fc_err find_synonym_in_replica(struct fc_search_run *run,
                                            struct fc_phrase_stems *terms,
                                            struct fc_docs *tiers[FC_TIERS])
 {
-    const struct fc_docs *in_language = NULL;
+    const struct fc_docs *in_language = nullptr;
     enum fc_err err = fc_run_spoken(run, word->language, &in_language);
     if (err != FC_OK || fc_docs_count(in_language) == 0)
         return err;
@@ -289,7 +289,7 @@ enum fc_err fc_run_synonym_docs(struct fc_search_run *run, const struct fc_conce
     terms->len = 0;
     enum fc_err err = find_synonym_in_replica(run->parts[0], word, terms, tiers);
     for (uint32_t i = 1; i < run->part_count && err == FC_OK; i++) {
-        struct fc_docs *view_tiers[FC_TIERS] = {0};
+        struct fc_docs *view_tiers[FC_TIERS] = {};
         err = find_synonym_in_replica(run->parts[i], word, terms, view_tiers);
         if (err == FC_OK)
             err = fc_part_lift_all(run->parts[i], view_tiers, tiers, FC_TIERS);
@@ -304,7 +304,7 @@ static enum fc_err add_compound_docs_of_all_replicas(struct fc_search_run *run, 
 {
     enum fc_err err = add_compound_docs(run->parts[0], stem, -1, tiers);
     for (uint32_t i = 1; i < run->part_count && err == FC_OK; i++) {
-        struct fc_docs *view_tiers[FC_TIERS] = {0};
+        struct fc_docs *view_tiers[FC_TIERS] = {};
         err = add_compound_docs(run->parts[i], stem, -1, view_tiers);
         if (err == FC_OK)
             err = fc_part_lift_all(run->parts[i], view_tiers, tiers, FC_TIERS);
@@ -322,7 +322,7 @@ enum fc_err fc_run_compounds(struct fc_search_run *run, struct fc_span word, str
     uint32_t known = fc_known_word(word).languages;
     uint32_t languages = run->languages & (known ? known : UINT32_MAX);
     enum fc_err err = FC_OK;
-    struct fc_form last = {0}; /* the last stem looked up; most languages give the same one */
+    struct fc_form last = {}; /* the last stem looked up; most languages give the same one */
     for (; languages && word.len >= WORD_BYTES_MIN && err == FC_OK; languages &= languages - 1) {
         int language = __builtin_ctz(languages);
         if (!fc_language_forms_compounds(language))

@@ -271,7 +271,7 @@ int fc_typed_reader_language(const struct fc_query *query)
 static void find_languages(struct fc_typed_query *typed)
 {
     const struct fc_query *query = typed->run->query;
-    struct fc_language_guess guess = {0};
+    struct fc_language_guess guess = {};
     int reader_language = fc_typed_reader_language(query);
     uint32_t best_score = 0, languages = reader_language < 0 ? 0 : 1u << reader_language, words = 0;
     for (uint16_t i = 0; i < query->clause_count; i++) {

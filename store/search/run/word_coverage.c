@@ -52,7 +52,7 @@ enum fc_err fc_run_by_word_count(const struct fc_search_run *run, const struct f
                                  struct fc_docs *levels[FC_UNITS_MAX + 1])
 {
     for (unsigned i = 0; i <= FC_UNITS_MAX; i++)
-        levels[i] = NULL;
+        levels[i] = nullptr;
     levels[0] = fc_docs_copy(docs);
     enum fc_err err = levels[0] ? FC_OK : FC_E_NOMEM;
     for (uint32_t i = 0; i < run->unit_count && err == FC_OK; i++)

@@ -25,7 +25,7 @@ void fc_tiers_finish(struct fc_docs *tiers[FC_TIERS])
 {
     for (unsigned tier = 0; tier < FC_TIERS; tier++) {
         fc_docs_destroy(tiers[tier]);
-        tiers[tier] = NULL;
+        tiers[tier] = nullptr;
     }
 }
 
@@ -37,7 +37,7 @@ static void move_docs(struct fc_docs **to, struct fc_docs **from)
     } else {
         *to = *from;
     }
-    *from = NULL;
+    *from = nullptr;
 }
 
 void fc_tiers_merge(struct fc_docs *to[FC_TIERS], struct fc_docs *from[FC_TIERS])
@@ -128,7 +128,7 @@ static void insert_unit(struct fc_search_run *run, struct fc_unit *unit)
         run->unit_count++;
     }
     run->units[slot] = *unit;
-    *unit = (struct fc_unit){0};
+    *unit = (struct fc_unit){};
 }
 
 void fc_unit_finish(struct fc_unit *unit)
@@ -136,7 +136,7 @@ void fc_unit_finish(struct fc_unit *unit)
     for (unsigned place = 0; place < FC_PLACES; place++)
         fc_docs_destroy(unit->tiers[place]);
     fc_docs_destroy(unit->alike);
-    *unit = (struct fc_unit){0};
+    *unit = (struct fc_unit){};
 }
 
 static bool has_any_set(const struct fc_unit *unit)

@@ -112,7 +112,7 @@ static uint32_t best_language_score(const struct fc_language_guess *guess, int r
 static bool is_in_other_language(const struct matcher *matcher, const struct token *token,
                                  uint32_t languages)
 {
-    struct fc_language_guess others = {0};
+    struct fc_language_guess others = {};
     if (best_language_score(&matcher->guess, matcher->reader_language, languages) <
         best_language_score(&matcher->guess, matcher->reader_language, token->known_in)) {
         return true;
@@ -412,7 +412,7 @@ bool fc_label_has_word(const struct fc_thesaurus *thesaurus, struct fc_stemmer *
     if (fc_thesaurus_word_languages(thesaurus, word))
         return true;
     for (uint32_t rest = fc_thesaurus_counts(thesaurus).languages; rest; rest &= rest - 1) {
-        struct fc_concept_phrase key = {0};
+        struct fc_concept_phrase key = {};
         struct fc_thesaurus_label label;
         char text[FC_PHRASE_BYTES_MAX];
         fc_label_key_add(&key, stemmer, __builtin_ctz(rest), word, 0);

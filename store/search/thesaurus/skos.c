@@ -116,7 +116,7 @@ static enum fc_err add_literal(struct reader *reader, fc_rdf_id id, bool preferr
         return FC_OK;
     return fc_thesaurus_add_label(
         reader->thesaurus, reader->stemmer, normalise(term.text, text, sizeof text),
-        term.language.len ? (const char *)term.language.data : NULL, preferred);
+        term.language.len ? (const char *)term.language.data : nullptr, preferred);
 }
 
 /* Adds a label. `id` is either a literal, or a SKOS-XL label resource whose literalForm has the
@@ -183,6 +183,6 @@ enum fc_err fc_skos_read(struct fc_rdf *rdf, struct fc_thesaurus **thesaurus)
     fc_stemmer_destroy(reader.stemmer);
     if (err != FC_OK)
         fc_thesaurus_destroy(reader.thesaurus);
-    *thesaurus = err == FC_OK ? reader.thesaurus : NULL;
+    *thesaurus = err == FC_OK ? reader.thesaurus : nullptr;
     return err;
 }

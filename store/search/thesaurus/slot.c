@@ -61,10 +61,10 @@ void fc_thesaurus_slot_defer(struct fc_thesaurus_slot *slot,
 const struct fc_thesaurus *fc_thesaurus_slot_acquire(struct fc_thesaurus_slot *slot)
 {
     if (!slot)
-        return NULL;
+        return nullptr;
     if (slot->load) {
         slot->thesaurus = slot->load(slot->ctx);
-        slot->load = NULL;
+        slot->load = nullptr;
     }
     pthread_mutex_lock(&slot->mutex);
     const struct fc_thesaurus *thesaurus = slot->thesaurus;

@@ -63,7 +63,7 @@ enum fc_err fc_thesaurus_encode(const struct fc_thesaurus *thesaurus, struct fc_
                                         thesaurus->words.slots};
 
     size_t sizes[TABLES];
-    struct fc_hash sum = {0};
+    struct fc_hash sum = {};
     table_sizes(&header, sizes);
     fc_buf_append(out, &sum, sizeof sum); /* filled in below */
     fc_buf_append(out, &header, sizeof header);
@@ -83,7 +83,7 @@ enum fc_err fc_thesaurus_encode(const struct fc_thesaurus *thesaurus, struct fc_
 static enum fc_err copy_tables(const struct header *header, struct fc_span rest,
                                struct fc_thesaurus *thesaurus)
 {
-    void *tables[TABLES] = {0};
+    void *tables[TABLES] = {};
     size_t sizes[TABLES];
     enum fc_err err = FC_OK;
     table_sizes(header, sizes);
@@ -116,7 +116,7 @@ enum fc_err fc_thesaurus_decode(struct fc_span snapshot, struct fc_span source,
 {
     struct header header;
     struct fc_hash sum;
-    *thesaurus = NULL;
+    *thesaurus = nullptr;
     if (snapshot.len < sizeof sum + sizeof header)
         return FC_E_STALE;
     struct fc_span body = fc_span(snapshot.data + sizeof sum, snapshot.len - sizeof sum);
@@ -134,7 +134,7 @@ enum fc_err fc_thesaurus_decode(struct fc_span snapshot, struct fc_span source,
     }
     if (err != FC_OK) {
         fc_thesaurus_destroy(*thesaurus);
-        *thesaurus = NULL;
+        *thesaurus = nullptr;
     }
     return err;
 }

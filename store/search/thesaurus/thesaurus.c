@@ -7,7 +7,7 @@
 #include "store/util/text.h"
 
 /* A mask of languages is stored as a value of a hash table, which must be below UINT32_MAX. */
-_Static_assert(FC_LABEL_UNTAGGED < 31, "a set of languages is a value of a hash table");
+static_assert(FC_LABEL_UNTAGGED < 31, "a set of languages is a value of a hash table");
 
 enum { ACRONYM_LETTERS = 3 };
 
@@ -199,7 +199,7 @@ enum fc_err fc_thesaurus_add_label(struct fc_thesaurus *thesaurus, struct fc_ste
                                    struct fc_span text, const char *tag, bool preferred)
 {
     struct fc_thesaurus_counts *counts = &thesaurus->counts;
-    struct analysis analysis = {0};
+    struct analysis analysis = {};
     int language = tag ? fc_stem_language(tag) : FC_LABEL_UNTAGGED;
     if (language < 0) {
         counts->unsupported++;

@@ -63,7 +63,7 @@ uint32_t fc_thesaurus_word_languages(const struct fc_thesaurus *thesaurus, struc
 /* The stemmer's language for labels in `language`. */
 static inline int fc_label_stem_language(int language)
 {
-    return language == FC_LABEL_UNTAGGED ? fc_stem_language(NULL) : language;
+    return language == FC_LABEL_UNTAGGED ? fc_stem_language(nullptr) : language;
 }
 
 /* Extends a lookup key by a folded word, which is a stop word in the languages `stop_word_in`. */

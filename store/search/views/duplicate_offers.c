@@ -41,8 +41,8 @@ static void overlap_finish(struct overlap *overlap)
     fc_docs_destroy(overlap->sides[OTHER].seen);
     fc_docs_destroy(overlap->docs);
     free(overlap->pairs);
-    *overlap = (struct overlap){0};
-    overlap->pairs = NULL; /* clang-tidy does not see that this is cleared */
+    *overlap = (struct overlap){};
+    overlap->pairs = nullptr; /* clang-tidy does not see that this is cleared */
 }
 
 void fc_copies_destroy(struct fc_copies *copies)

@@ -44,7 +44,7 @@ static int compare_candidates(const void *a, const void *b, void *ctx)
 static enum fc_err read_name(const struct merge *merge, uint32_t doc, struct fc_span *name)
 {
     struct fc_search_run *part = fc_run_locate(merge->run, &doc);
-    struct fc_index_doc row = {0};
+    struct fc_index_doc row = {};
     const enum fc_err err =
         merge->collation ? fc_run_written_name(part, doc, &row.name) : fc_run_doc(part, doc, &row);
     *name = row.name;

@@ -42,7 +42,7 @@ static const struct fc_option *find_option(const struct fc_option *options, int 
     for (size_t i = 0; i < count_rows(options); i++)
         if (options[i].name && key_of(options, i, key_base) == key)
             return &options[i];
-    return NULL;
+    return nullptr;
 }
 
 /* Returns the row of the positional argument at `position` (from 0), or NULL. */
@@ -55,7 +55,7 @@ static const struct fc_option *find_positional(const struct fc_option *options, 
             return &options[i];
         position--;
     }
-    return NULL;
+    return nullptr;
 }
 
 static void store_quantity(const struct fc_option *option, const char *arg, uint64_t *value,
@@ -204,7 +204,7 @@ error_t fc_options_read(struct fc_options *options, int argc, char **argv)
 
     const struct argp argp = {
         .options = list, .parser = handle_key, .args_doc = options->args, .doc = options->doc};
-    error_t error = argp_parse(&argp, argc, argv, 0, NULL, options);
+    error_t error = argp_parse(&argp, argc, argv, 0, nullptr, options);
     free(list);
     return error;
 }

@@ -5,7 +5,6 @@
 #define FC_STORE_UTIL_CONFIG_OPTION_H
 
 #include <argp.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -61,11 +60,11 @@ void fc_option_once(const struct fc_option *option, const char *arg, struct argp
         sizeof(((struct input *)0)->member) / sizeof(char *)
 
 /* A complete row for a positional argument. `missing` becomes its `doc`. */
-#define FC_ARGUMENT(member, missing) {NULL, 0, NULL, missing, FC_TEXT(member)}
+#define FC_ARGUMENT(member, missing) {nullptr, 0, nullptr, missing, FC_TEXT(member)}
 
 /* A complete row for all remaining arguments. `member` points into argv. */
 #define FC_ARGUMENTS(member, count, missing)                                                       \
-    {NULL, 0, NULL, missing, FC_OPTION_REST, FC_PLACE(char **, member), FC_PLACE(int, count)}
+    {nullptr, 0, nullptr, missing, FC_OPTION_REST, FC_PLACE(char **, member), FC_PLACE(int, count)}
 
 enum { FC_OPTION_GROUP_COMMON = 90 }; /* argp's help group for the common options */
 

@@ -40,7 +40,7 @@ __attribute__((format(printf, 4, 5))) static enum fc_err fail(struct reader *rea
  * Callers pass SIZE_MAX for the one that they do not use. Lines end with LF, CR or CRLF. */
 static yaml_mark_t find_position(struct fc_span text, size_t offset, size_t line)
 {
-    yaml_mark_t mark = {0};
+    yaml_mark_t mark = {};
     while (mark.index < offset && mark.index < text.len && mark.line < line) {
         uint8_t byte = text.data[mark.index++];
         bool lf_follows = mark.index < text.len && text.data[mark.index] == '\n';
@@ -204,9 +204,9 @@ static enum fc_err read_child(struct reader *reader, yaml_event_t *event, unsign
         (node->kind == FC_YAML_MAP && !fc_list_room_of(node->keys, node->count)))
         return FC_E_NOMEM;
     uint32_t at = node->count++; /* so that an incomplete child is freed with the others */
-    node->nodes[at] = (struct fc_yaml_node){0};
+    node->nodes[at] = (struct fc_yaml_node){};
     if (node->kind == FC_YAML_MAP) {
-        node->keys[at] = (struct fc_yaml_node){0};
+        node->keys[at] = (struct fc_yaml_node){};
         err = read_key(reader, event, depth, node);
         yaml_event_delete(event);
         if (err == FC_OK)
@@ -275,7 +275,7 @@ static enum fc_err read_node(struct reader *reader, const yaml_event_t *event, u
 
 static bool is_null(const char *text)
 {
-    static const char *const nulls[] = {"", "~", "null", "Null", "NULL", NULL};
+    static const char *const nulls[] = {"", "~", "null", "Null", "NULL", nullptr};
     return fc_is_one_of(text, nulls);
 }
 
@@ -302,7 +302,7 @@ static enum fc_err handle_top_level_event(struct reader *reader, const yaml_even
     }
     if (event->type == YAML_STREAM_START_EVENT || event->type == YAML_DOCUMENT_START_EVENT)
         return FC_OK;
-    *root = (struct fc_yaml_node){0};
+    *root = (struct fc_yaml_node){};
     return read_node(reader, event, 0, root);
 }
 
@@ -315,7 +315,7 @@ static enum fc_err parse_stream(struct reader reader, size_t bytes_max, struct f
     /* This message remains if a failure sets no other. */
     *reader.error = (struct fc_yaml_fault){1, 1, 1, "out of memory"};
     if (text.len > bytes_max) {
-        *reader.error = (struct fc_yaml_fault){0};
+        *reader.error = (struct fc_yaml_fault){};
         snprintf(reader.error->text, sizeof reader.error->text, "larger than %zu bytes", bytes_max);
         return FC_E_BOUND;
     }
@@ -367,7 +367,7 @@ void fc_yaml_finish(struct fc_yaml_node *root)
     free(root->nodes);
     free(root->keys);
     free(root->text);
-    *root = (struct fc_yaml_node){0};
+    *root = (struct fc_yaml_node){};
 }
 
 const struct fc_yaml_node *fc_yaml_find(const struct fc_yaml_node *map, const char *key)
@@ -375,7 +375,7 @@ const struct fc_yaml_node *fc_yaml_find(const struct fc_yaml_node *map, const ch
     for (uint32_t i = 0; map->kind == FC_YAML_MAP && i < map->count; i++)
         if (strcmp(map->keys[i].text, key) == 0)
             return &map->nodes[i];
-    return NULL;
+    return nullptr;
 }
 
 bool fc_yaml_is_null(const struct fc_yaml_node *node)

@@ -19,11 +19,11 @@ bool fc_numbers_is_oversized(struct fc_span number)
     const char *text = (const char *)number.data;
     for (size_t i = 0; i < number.len; i++)
         if (number.data[i] == '.' || number.data[i] == 'e' || number.data[i] == 'E')
-            return isinf(strtod(text, NULL));
+            return isinf(strtod(text, nullptr));
     if (number.len < sizeof "9223372036854775807" - 1)
         return false;
     errno = 0;
-    (void)strtoll(text, NULL, 10);
+    (void)strtoll(text, nullptr, 10);
     return errno == ERANGE;
 }
 
@@ -58,7 +58,7 @@ enum fc_err fc_numbers_bring_in(struct fc_span text, struct fc_buf *out)
     struct fc_span number;
     while (fc_numbers_beyond(text, &at, &number)) {
         char nearest[40];
-        double value = strtod((const char *)number.data, NULL);
+        double value = strtod((const char *)number.data, nullptr);
         snprintf(nearest, sizeof nearest, "%.17e", isinf(value) ? copysign(DBL_MAX, value) : value);
         fc_buf_append(out, text.data + copied, at - number.len - copied);
         fc_buf_append(out, nearest, strlen(nearest));

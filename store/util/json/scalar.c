@@ -89,7 +89,7 @@ static bool parses_to(const struct digits *digits, double value)
 {
     char text[64];
     snprintf(text, sizeof text, "%se%d", digits->text, digits->point - digits->count);
-    return strtod(text, NULL) == value;
+    return strtod(text, nullptr) == value;
 }
 
 /* The next larger number with the same number of digits. */

@@ -53,7 +53,7 @@ static enum fc_err read_root(struct fc_arena *arena, struct fc_span text, bool k
         text = fc_span_str("");
     struct fc_json_parser parser = {.at = text.data, .end = text.data + text.len, .arena = arena};
     fc_error_clear(error);
-    *value = NULL;
+    *value = nullptr;
     if (known_utf8 || fc_utf8_valid(text))
         *value = fc_json_view_build(&parser);
     else
@@ -89,7 +89,7 @@ const struct fc_json_view *fc_json_view_get(const struct fc_json_view *object, c
 {
     struct fc_span sought = fc_span_str(name);
     if (!object || object->kind != FC_JSON_OBJECT)
-        return NULL;
+        return nullptr;
     const struct fc_json_view *member = object->first;
     while (member && !fc_span_eq(member->name, sought))
         member = member->next;
@@ -103,5 +103,5 @@ bool fc_json_view_is(const struct fc_json_view *value, const char *text)
 
 double fc_json_view_real(const struct fc_json_view *number)
 {
-    return strtod((const char *)number->text.data, NULL); /* a comma or bracket follows it */
+    return strtod((const char *)number->text.data, nullptr); /* a comma or bracket follows it */
 }

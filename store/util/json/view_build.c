@@ -156,7 +156,7 @@ static const struct fc_json_view *find_earlier(const struct fc_json_view *object
     const bool maybe_seen = *name_filter & bit;
     *name_filter |= bit;
     if (!maybe_seen || object->count >= LINEAR_SEARCH_MEMBERS)
-        return NULL;
+        return nullptr;
 
     const struct fc_json_view *other = object->first;
     while (other && !same_name(other, member))
@@ -216,10 +216,10 @@ static bool read_elements(struct fc_json_loader *loader, struct fc_json_view *pa
     size_t parsed = 0; /* including duplicates */
     for (; fc_json_parser_more(parser, is_object, parsed); parsed++) {
         struct fc_json_view *value = fc_arena_alloc(parser->arena, sizeof *value);
-        const struct fc_json_view *earlier = NULL;
+        const struct fc_json_view *earlier = nullptr;
         if (!value)
             return fail(loader, fc_arena_error(parser->arena));
-        *value = (struct fc_json_view){0};
+        *value = (struct fc_json_view){};
         if (is_object) {
             if (!fc_json_parser_name(parser, &value->name) || !finish_string(loader, &value->name))
                 return false;
@@ -281,7 +281,7 @@ __attribute__((always_inline)) static inline bool read_value(struct fc_json_load
 
 bool fc_json_loader_read(struct fc_json_loader *loader, struct fc_json_view *top)
 {
-    *top = (struct fc_json_view){0};
+    *top = (struct fc_json_view){};
     return read_value(loader, top, 0);
 }
 
@@ -290,7 +290,7 @@ const struct fc_json_view *fc_json_view_build(struct fc_json_parser *parser)
     uint8_t first = fc_json_parser_peek(parser);
     if (first != '{' && first != '[') {
         (void)fc_json_parser_fail(parser);
-        return NULL;
+        return nullptr;
     }
     /* The zero defaults select FC_JSON_TREE_IN_PLACE, and refuse duplicate names. */
     struct fc_json_loader loader = {
@@ -298,11 +298,11 @@ const struct fc_json_view *fc_json_view_build(struct fc_json_parser *parser)
     struct fc_json_view *top = fc_arena_alloc(parser->arena, sizeof *top);
     if (!top) {
         parser->err = fc_arena_error(parser->arena);
-        return NULL;
+        return nullptr;
     }
     bool ok = fc_json_loader_read(&loader, top);
     *parser = loader.parser;
-    return ok ? top : NULL;
+    return ok ? top : nullptr;
 }
 
 /* Sets `*len` to the length of the text without trailing white space, if it is certainly strict
@@ -312,7 +312,7 @@ enum fc_err fc_json_regular_len(struct fc_span text, unsigned unwanted, size_t *
     *len = 0;
     if (text.len == 0)
         return FC_OK;
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     struct fc_json_parser parser = {.at = text.data, .end = text.data + text.len, .arena = &arena};
     bool regular =
         fc_json_view_build(&parser) && !(parser.seen & (unwanted | FC_JSON_SEEN_IRREGULAR));

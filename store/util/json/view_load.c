@@ -139,7 +139,7 @@ enum fc_err fc_json_view_load(struct fc_arena *arena, struct fc_span text, bool 
     else if (err == FC_E_JSON)
         fc_error_set(error, err, "not JSON, or neither an object nor an array");
     if (err != FC_OK)
-        *value = NULL;
+        *value = nullptr;
     return err;
 }
 
@@ -147,10 +147,10 @@ struct fc_span fc_json_view_source(const struct fc_json_view *root, struct fc_sp
                                    const struct fc_json_view *value)
 {
     if (!root || (!fc_json_view_is_object(value) && !fc_json_view_is_array(value)))
-        return fc_span(NULL, 0);
+        return fc_span(nullptr, 0);
     /* The tree points into the copy of the text that follows the root: see load_leniently. */
     const uintptr_t offset = (uintptr_t)value->at - (uintptr_t)(root + 1);
     if (offset >= text.len || value->source_len == 0 || value->source_len > text.len - offset)
-        return fc_span(NULL, 0);
+        return fc_span(nullptr, 0);
     return fc_span(text.data + offset, value->source_len);
 }

@@ -22,7 +22,7 @@ enum fc_err fc_json_view_load(struct fc_arena *arena, struct fc_span text, bool 
 /* Returns the text of a string, or NULL for any other value. */
 static inline const char *fc_json_view_text(const struct fc_json_view *value)
 {
-    return value && value->kind == FC_JSON_TEXT ? (const char *)value->text.data : NULL;
+    return value && value->kind == FC_JSON_TEXT ? (const char *)value->text.data : nullptr;
 }
 
 static inline bool fc_json_view_is_object(const struct fc_json_view *value)
@@ -59,7 +59,7 @@ static inline const struct fc_json_view *fc_json_view_first(const struct fc_json
 static inline const struct fc_json_view *fc_json_view_after(const struct fc_json_view *list,
                                                             const struct fc_json_view *item)
 {
-    return item == list ? NULL : item->next;
+    return item == list ? nullptr : item->next;
 }
 
 #endif

@@ -5,10 +5,10 @@
 
 static const char *describe_limit(const char *prefix)
 {
-    static _Thread_local char text[256];
+    static thread_local char text[256];
     struct rlimit limit;
     if (getrlimit(RLIMIT_AS, &limit) != 0 || limit.rlim_cur == RLIM_INFINITY)
-        return NULL;
+        return nullptr;
     (void)snprintf(text, sizeof text,
                    "%sthe address space is limited to %llu MiB, and the database is mapped into it "
                    "with gigabytes to spare; remove the limit (ulimit -v, or LimitAS in systemd)",
@@ -23,6 +23,6 @@ const char *fc_address_space_problem(void)
 
 const char *fc_address_space_err_text(enum fc_err err)
 {
-    const char *text = err == FC_E_NOMEM ? describe_limit("out of memory: ") : NULL;
+    const char *text = err == FC_E_NOMEM ? describe_limit("out of memory: ") : nullptr;
     return text ? text : fc_err_text(err);
 }

@@ -33,7 +33,7 @@ static enum fc_err add_entry(struct fc_directory *directory, const char *folder,
 
 enum fc_err fc_directory_list(const char *path, const char *pattern, struct fc_directory *out)
 {
-    *out = (struct fc_directory){0};
+    *out = (struct fc_directory){};
     DIR *stream = opendir(path);
     if (!stream)
         return errno == ENOENT ? FC_E_MISSING : FC_E_IO;
@@ -73,7 +73,7 @@ void fc_directory_finish(struct fc_directory *directory)
     for (size_t i = 0; i < directory->count; i++)
         free(directory->entries[i].path);
     free(directory->entries);
-    *directory = (struct fc_directory){0};
+    *directory = (struct fc_directory){};
 }
 
 /* Removes `path` recursively, and fails at a directory that is not on `device`. Other files are not
@@ -89,7 +89,7 @@ static enum fc_err remove_tree(const char *path, dev_t device)
         return FC_E_IO;
     }
 
-    struct fc_directory children = {0};
+    struct fc_directory children = {};
     enum fc_err err = FC_OK;
     if (S_ISDIR(status.st_mode))
         err = fc_directory_list_if_any(path, "*", &children);

@@ -10,10 +10,10 @@
 
 enum { LOADER_EXIT_STATUS = 127 };
 
-static _Noreturn void fail(const char *file)
+[[noreturn]] static void fail(const char *file)
 {
     const char *cause = dlerror();
-    const char *limit = cause && strstr(cause, "map") ? fc_address_space_problem() : NULL;
+    const char *limit = cause && strstr(cause, "map") ? fc_address_space_problem() : nullptr;
     (void)fprintf(stderr, "%s: cannot load the library %s (%s); %s\n",
                   program_invocation_short_name, file, cause,
                   limit ? limit : "install or upgrade its package");

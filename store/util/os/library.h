@@ -38,8 +38,8 @@ static inline void *fc_library_resolve_once(const char *file, const char *functi
 #define FC_LIBRARY_FUNCTION(file, function)                                                        \
     __extension__({                                                                                \
         static void *_Atomic cached_address;                                                       \
-        (__typeof__(function) *)fc_library_resolve_once(file, FC_LIBRARY_QUOTE(function),          \
-                                                        &cached_address);                          \
+        (typeof(function) *)fc_library_resolve_once(file, FC_LIBRARY_QUOTE(function),              \
+                                                    &cached_address);                              \
     })
 
 #endif

@@ -37,7 +37,7 @@ static int descriptor_of(const char *path)
         return STDOUT_FILENO;
     for (size_t i = 0; i < sizeof folders / sizeof folders[0]; i++) {
         const size_t len = strlen(folders[i]);
-        char *end = NULL;
+        char *end = nullptr;
         if (strncmp(path, folders[i], len) != 0)
             continue;
         const long number = strtol(path + len, &end, 10);
@@ -110,7 +110,7 @@ static bool has_mark(const char *path, struct fc_hash mark)
 {
     char name[PATH_MAX];
     struct fc_hash found;
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     if (getxattr(path, MARK_ATTRIBUTE, found.b, sizeof found.b) == sizeof found.b)
         return fc_hash_eq(&found, &mark);
     const bool matches = name_mark_file(path, name) &&
@@ -149,7 +149,7 @@ static enum fc_err inspect(const char *path, const struct fc_output_rule *rule,
                            struct old_file *old)
 {
     struct stat status;
-    *old = (struct old_file){0};
+    *old = (struct old_file){};
     if (is_stream(path) || stat(path, &status) != 0 || status.st_size == 0)
         return FC_OK;
     const enum fc_err err = hash_file(path, &old->contents);
@@ -214,7 +214,7 @@ enum fc_err fc_output_file_remove(const char *path, struct fc_output_rule rule)
     enum fc_err err = follow_links(path, real);
     if (err != FC_OK || is_stream(real))
         return err;
-    err = keep_old(real, &rule, NULL);
+    err = keep_old(real, &rule, nullptr);
     if (err == FC_OK && name_mark_file(real, mark_file))
         (void)unlink(mark_file);
     return err == FC_OK ? unlink_if_any(real) : err;
@@ -225,7 +225,7 @@ enum fc_err fc_output_file_remove(const char *path, struct fc_output_rule rule)
 static enum fc_err open_descriptor(int descriptor, FILE **stream)
 {
     const int fd = fcntl(descriptor, F_DUPFD_CLOEXEC, 0);
-    *stream = fd < 0 ? NULL : fdopen(fd, "w");
+    *stream = fd < 0 ? nullptr : fdopen(fd, "w");
     if (*stream)
         return FC_OK;
     const int error = errno;
@@ -336,7 +336,7 @@ enum fc_err fc_output_log_close(struct fc_output_log *log, bool is_complete)
     const bool was_written = !ferror(log->stream);
     const enum fc_err err = fclose(log->stream) == 0 ? FC_OK : fc_file_error(errno);
     const int error = errno;
-    log->stream = NULL;
+    log->stream = nullptr;
     if (err == FC_OK && was_written && log->path[0])
         fc_output_file_mark(log->path, log->rule);
     if (log->earlier[0] && err == FC_OK && was_written && is_complete)

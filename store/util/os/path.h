@@ -7,8 +7,8 @@
 /* Returns "directory/name", which the caller frees, or NULL when out of memory. */
 static inline char *fc_path_join(const char *directory, const char *name)
 {
-    char *path = NULL;
-    return asprintf(&path, "%s/%s", directory, name) < 0 ? NULL : path;
+    char *path = nullptr;
+    return asprintf(&path, "%s/%s", directory, name) < 0 ? nullptr : path;
 }
 
 #endif

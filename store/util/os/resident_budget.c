@@ -100,7 +100,7 @@ static void *watcher_main(void *unused)
         }
         enforce_budget();
         pthread_mutex_unlock(&mutex);
-        (void)nanosleep(&pause, NULL);
+        (void)nanosleep(&pause, nullptr);
         pthread_mutex_lock(&mutex);
     }
     pthread_mutex_unlock(&mutex);
@@ -117,7 +117,7 @@ bool fc_resident_is_tight(void)
 
 void fc_resident_step(void)
 {
-    static _Thread_local unsigned steps;
+    static thread_local unsigned steps;
     if (budget == 0 || ++steps % STEPS_PER_CHECK != 0)
         return;
     pthread_mutex_lock(&mutex);
@@ -130,7 +130,7 @@ void fc_resident_budget_start(size_t bytes)
     pthread_mutex_lock(&mutex);
     statm_fd = open("/proc/self/statm", O_RDONLY | O_CLOEXEC);
     if (bytes > 0 && statm_fd >= 0 &&
-        fc_thread_start(&watcher, "memory-budget", FC_THREAD_MONITOR, watcher_main, NULL))
+        fc_thread_start(&watcher, "memory-budget", FC_THREAD_MONITOR, watcher_main, nullptr))
         budget = bytes;
     pthread_mutex_unlock(&mutex);
 }

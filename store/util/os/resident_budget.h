@@ -4,7 +4,6 @@
 #ifndef FC_STORE_UTIL_OS_RESIDENT_BUDGET_H
 #define FC_STORE_UTIL_OS_RESIDENT_BUDGET_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -30,14 +30,14 @@ static void *map_temporary_file(size_t bytes)
     void *memory = MAP_FAILED;
     int fd = fc_temporary_file_open();
     if (fd >= 0 && posix_fallocate(fd, 0, (off_t)bytes) == 0)
-        memory = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
+        memory = mmap(nullptr, bytes, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
     if (fd >= 0)
         close(fd);
     if (memory != MAP_FAILED)
         add_to_budget(memory, bytes);
     else /* also shared, so that its pages can be released */
-        memory = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-    return memory == MAP_FAILED ? NULL : memory;
+        memory = mmap(nullptr, bytes, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    return memory == MAP_FAILED ? nullptr : memory;
 }
 
 enum { HUGE_PAGE_BYTES = 2 * 1024 * 1024 };
@@ -48,10 +48,10 @@ static void *map_huge_pages(size_t bytes)
 {
     const size_t small_page = (size_t)sysconf(_SC_PAGESIZE);
     /* Map one huge page too much, then trim both ends so that the start is aligned. */
-    uint8_t *mapping = mmap(NULL, bytes + HUGE_PAGE_BYTES, PROT_READ | PROT_WRITE,
+    uint8_t *mapping = mmap(nullptr, bytes + HUGE_PAGE_BYTES, PROT_READ | PROT_WRITE,
                             MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
     if (mapping == MAP_FAILED)
-        return NULL;
+        return nullptr;
     size_t padding = (HUGE_PAGE_BYTES - (uintptr_t)mapping % HUGE_PAGE_BYTES) % HUGE_PAGE_BYTES;
     uint8_t *memory = mapping + padding,
             *end = memory + (bytes + small_page - 1) / small_page * small_page;
@@ -77,7 +77,7 @@ void *fc_spill_grow(void *memory, size_t old_bytes, size_t bytes)
         return realloc(memory, bytes);
     void *grown = fc_spill_alloc(bytes);
     if (!grown)
-        return NULL;
+        return nullptr;
     if (old_bytes > 0)
         memcpy(grown, memory, old_bytes);
     fc_spill_free(memory, old_bytes);
@@ -105,7 +105,7 @@ void fc_spill_rest(void *memory, size_t bytes)
 
 static void *allocate_arena_block(size_t bytes)
 {
-    return fc_spill_grow(NULL, 0, bytes); /* need not be cleared */
+    return fc_spill_grow(nullptr, 0, bytes); /* need not be cleared */
 }
 
 const struct fc_arena_source fc_spill_source = {allocate_arena_block, fc_spill_free, fc_spill_rest};

@@ -82,7 +82,7 @@ enum fc_err fc_spill_text_map(struct fc_spill_text *text, const char *path)
     void *bytes = MAP_FAILED;
     if (fstat(fd, &status) == 0 && status.st_size > FC_SPILL_BYTES) {
         size = (size_t)status.st_size;
-        bytes = mmap(NULL, size, PROT_READ, MAP_SHARED, fd, 0);
+        bytes = mmap(nullptr, size, PROT_READ, MAP_SHARED, fd, 0);
     }
     close(fd);
     if (bytes == MAP_FAILED)
@@ -96,5 +96,5 @@ enum fc_err fc_spill_text_map(struct fc_spill_text *text, const char *path)
 void fc_spill_text_finish(struct fc_spill_text *text)
 {
     fc_spill_free(text->bytes, text->cap);
-    *text = (struct fc_spill_text){0};
+    *text = (struct fc_spill_text){};
 }

@@ -15,7 +15,7 @@ int fc_temporary_file_open(void)
 {
     const char *folder = fc_temporary_file_folder();
     int fd = open(folder, O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);
-    char *path = NULL;
+    char *path = nullptr;
     if (fd >= 0 || asprintf(&path, "%s/fedcat-XXXXXX", folder) < 0)
         return fd;
     fd = mkostemp(path, O_CLOEXEC); /* some file systems do not support unnamed files */

@@ -69,7 +69,7 @@ static char *next_field(char **rest, char separator)
             from++;
         *to++ = *from++;
     }
-    *rest = *from ? from + 1 : NULL;
+    *rest = *from ? from + 1 : nullptr;
     field[fc_ascii_trim(fc_span(field, (size_t)(to - field))).len] = '\0';
     return field;
 }
@@ -166,7 +166,7 @@ static void read_names(struct table *table, char *rest)
 static void check_key(struct table *table, const char *key)
 {
     bool descends = table->columns[0].number
-                        ? strtoul(key, NULL, 10) < strtoul(table->key, NULL, 10)
+                        ? strtoul(key, nullptr, 10) < strtoul(table->key, nullptr, 10)
                         : strcmp(key, table->key) < 0;
     if (!add_once(&table->keys, key))
         fail(table, "%s is already in the table", key);
@@ -180,7 +180,7 @@ static const char *next_member(const struct table *table)
 {
     if (table->next_member < table->members.len)
         return (const char *)table->members.data + table->next_member;
-    return NULL;
+    return nullptr;
 }
 
 static void end_group(struct table *table)
@@ -211,7 +211,7 @@ static void check_member(struct table *table, const char *key, const char *membe
 static void write_value(struct table *table, size_t number, const char *value)
 {
     const struct column *column = &table->columns[number];
-    if (regexec(&column->regex, value, 0, NULL, 0) != 0) {
+    if (regexec(&column->regex, value, 0, nullptr, 0) != 0) {
         fail(table, "column %zu is \"%s\", but must match %s", number + 1, value, column->pattern);
     } else if (column->number || !value[0]) {
         (void)fprintf(table->out, "%s, ", value[0] ? value : "NULL");
@@ -303,7 +303,7 @@ int main(int argc, char **argv)
         (void)fputs("usage: fc-table TABLE OUTPUT\n", stderr);
         return 2;
     }
-    FILE *in = fopen(argv[1], "r"), *out = NULL;
+    FILE *in = fopen(argv[1], "r"), *out = nullptr;
     if (in)
         out = fopen(argv[2], "w");
     if (!out)

@@ -18,10 +18,10 @@ static int compare(const void *alpha3, const void *row)
 const char *fc_iso639_alpha2(const char *alpha3)
 {
     const struct fc_iso639 *row = bsearch(alpha3, languages, LANGUAGES, sizeof *row, compare);
-    return row ? row->alpha2 : NULL;
+    return row ? row->alpha2 : nullptr;
 }
 
 const struct fc_iso639 *fc_iso639_at(size_t number)
 {
-    return number < LANGUAGES ? &languages[number] : NULL;
+    return number < LANGUAGES ? &languages[number] : nullptr;
 }

@@ -7,10 +7,10 @@
 const char *fc_nearest(const char *name, const char *(*name_at)(const void *ctx, uint32_t index),
                        const void *ctx)
 {
-    const char *best = NULL, *candidate;
+    const char *best = nullptr, *candidate;
     unsigned fewest_edits = ((unsigned)strlen(name) / 3) + 2; /* anything farther is not a typo */
     if (strlen(name) > FC_WORD_BYTES_MAX)
-        return NULL;
+        return nullptr;
     for (uint32_t i = 0; (candidate = name_at(ctx, i)); i++) {
         if (strlen(candidate) > FC_WORD_BYTES_MAX)
             continue;

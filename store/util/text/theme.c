@@ -24,7 +24,7 @@ static int find_code(struct fc_span code)
 const char *fc_theme_english(struct fc_span code)
 {
     int index = find_code(code);
-    return index < 0 ? NULL : themes[index].english;
+    return index < 0 ? nullptr : themes[index].english;
 }
 
 bool fc_theme_names(size_t number, const char **code, const char **names)
@@ -40,10 +40,10 @@ const char *fc_theme_find(struct fc_span text)
 {
     char name[FC_LISTED_NAME_BYTES];
     if (!fc_listed_name(text, name))
-        return NULL;
+        return nullptr;
     int index = find_code(fc_span(name + 1, strlen(name) - 2)); /* without the bars */
     for (int i = 0; index < 0 && i < THEMES; i++)
         if (strstr(themes[i].names, name))
             index = i;
-    return index < 0 ? NULL : themes[index].code;
+    return index < 0 ? nullptr : themes[index].code;
 }

@@ -25,11 +25,11 @@ static const char *find_code(const struct value *list, size_t count, struct fc_s
 {
     char name[FC_LISTED_NAME_BYTES];
     if (!fc_listed_name(text, name))
-        return NULL;
+        return nullptr;
     for (size_t i = 0; i < count; i++)
         if (strstr(list[i].names, name))
             return list[i].code;
-    return NULL;
+    return nullptr;
 }
 
 const char *fc_language_named(struct fc_span text)
@@ -46,5 +46,5 @@ const char *fc_value_names(size_t number)
 {
     if (number < LANGUAGES)
         return languages[number].names;
-    return number < LANGUAGES + KINDS ? kinds[number - LANGUAGES].names : NULL;
+    return number < LANGUAGES + KINDS ? kinds[number - LANGUAGES].names : nullptr;
 }

@@ -70,8 +70,8 @@ static void be_source(struct setup *setup, int client)
     set_key(link, ZMQ_CURVE_SECRETKEY, setup->link_secret);
     must(zmq_connect(link, setup->endpoint) == 0, "the dial");
     while (read(client, one.offer, sizeof one.offer) == sizeof one.offer) {
-        crypto_generichash(hash, sizeof hash, one.offer, sizeof one.offer, NULL, 0);
-        crypto_sign_detached(one.signature, NULL, hash, sizeof hash, setup->sign_secret);
+        crypto_generichash(hash, sizeof hash, one.offer, sizeof one.offer, nullptr, 0);
+        crypto_sign_detached(one.signature, nullptr, hash, sizeof hash, setup->sign_secret);
         keep(fd, &one);
         must(zmq_send(link, &one, sizeof one, 0) == sizeof one, "sending");
     }
@@ -92,7 +92,7 @@ static void be_replica(struct setup *setup, int client)
              write(client, setup->endpoint, len) > 0,
          "listening");
     while (zmq_recv(link, &one, sizeof one, 0) == sizeof one) {
-        crypto_generichash(hash, sizeof hash, one.offer, sizeof one.offer, NULL, 0);
+        crypto_generichash(hash, sizeof hash, one.offer, sizeof one.offer, nullptr, 0);
         must(crypto_sign_verify_detached(one.signature, hash, sizeof hash, setup->sign_public) == 0,
              "a signature");
         keep(fd, &one);
@@ -122,7 +122,7 @@ int main(int argc, char **argv)
 {
     static double times[WARM + COUNT_MAX];
     uint8_t offer[OFFER_BYTES], shown;
-    unsigned long count = argc == 3 ? strtoul(argv[2], NULL, 10) : 0;
+    unsigned long count = argc == 3 ? strtoul(argv[2], nullptr, 10) : 0;
     if (count == 0 || count > COUNT_MAX) {
         (void)fputs("usage: fedcat-floor FOLDER COUNT\n", stderr);
         return 2;

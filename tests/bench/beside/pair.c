@@ -28,7 +28,7 @@ enum { WARM = 5, PUBLISHED_MAX = 200, PATIENCE_S = 600, QUIET_S = 3 };
 static void print_offers(FILE *file, uint64_t from, uint64_t count, uint64_t step,
                          uint32_t revision)
 {
-    struct fc_buf line = {0};
+    struct fc_buf line = {};
     for (uint64_t i = 0; i < count; i++) {
         fc_buf_clear(&line);
         offer_write(from + i * step, revision, &line);
@@ -59,7 +59,7 @@ static void publish_some(unsigned feed, uint64_t from, uint64_t count, uint64_t 
     print_offers(file, from, count, step, revision);
     if (fclose(file) != 0)
         bench_die("%s cannot be written", path);
-    fedcat(&all.fed, &all.fed.a, "publish", path, "--as", as, "--quiet", NULL);
+    fedcat(&all.fed, &all.fed.a, "publish", path, "--as", as, "--quiet", nullptr);
     unlink(path);
 }
 
@@ -92,7 +92,7 @@ static bool same(void)
  * made. */
 static bool searchable(void)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     struct fc_unpack in;
     fc_pack_array(&arguments, 4);
     fc_pack_str(&arguments, fc_span_str("provider"));
@@ -129,7 +129,7 @@ static void replicate(void)
 
 static struct fc_hash author(const struct fc_hash *participant, uint64_t number)
 {
-    struct fc_buf arguments = {0}, key = {0}, offer = {0};
+    struct fc_buf arguments = {}, key = {}, offer = {};
     offer_key(number, &key);
     offer_write(number, 0, &offer);
     struct fc_op op = {.kind = FC_OP_PUT,
@@ -144,7 +144,7 @@ static struct fc_hash author(const struct fc_hash *participant, uint64_t number)
     fc_pack_array(&arguments, 1);
     fc_message_put_op(&arguments, &op);
     fc_message_put_contents(&arguments, &content, 1);
-    bench_check(fc_client_call(all.fed.a.client, FC_VERB_AUTHOR, &arguments, NULL), "publish");
+    bench_check(fc_client_call(all.fed.a.client, FC_VERB_AUTHOR, &arguments, nullptr), "publish");
     fc_buf_finish(&key);
     fc_buf_finish(&offer);
     return op.key_hash;
@@ -152,11 +152,11 @@ static struct fc_hash author(const struct fc_hash *participant, uint64_t number)
 
 static bool visible(const struct fc_hash *participant, const struct fc_hash *key_hash)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     fc_pack_array(&arguments, 2);
     fc_message_put_hash(&arguments, participant);
     fc_message_put_hash(&arguments, key_hash);
-    enum fc_err err = fc_client_call(all.fed.b.client, FC_VERB_CONTENT, &arguments, NULL);
+    enum fc_err err = fc_client_call(all.fed.b.client, FC_VERB_CONTENT, &arguments, nullptr);
     if (err != FC_OK && err != FC_E_MISSING)
         bench_check(err, "asking the replica");
     return err == FC_OK;
@@ -232,9 +232,10 @@ static void end_nodes(void)
     pid_t running[] = {all.fed.a.pid, all.fed.b.pid};
     for (int i = 0; i < 2; i++)
         if (running[i] > 0 && kill(running[i], SIGKILL) == 0)
-            waitpid(running[i], NULL, 0);
+            waitpid(running[i], nullptr, 0);
     if (all.fed.folder[0])
-        execl("/bin/sh", "sh", "-c", "rm -rf \"$1\"; exit 1", "sh", all.fed.folder, (char *)NULL);
+        execl("/bin/sh", "sh", "-c", "rm -rf \"$1\"; exit 1", "sh", all.fed.folder,
+              (char *)nullptr);
 }
 
 static void interrupted(int number)
@@ -287,7 +288,7 @@ int main(int argc, char **argv)
         return 2;
     }
     for (int i = 0; i < 4; i++)
-        numbers[i] = strtoul(argv[argc - 4 + i], NULL, 10);
+        numbers[i] = strtoul(argv[argc - 4 + i], nullptr, 10);
     if (nodes)
         do_steps(argv[2], argv[3], numbers);
     else

@@ -46,7 +46,7 @@ static json_t *read_lines(const char *folder, const char *name)
     if (!in)
         bench_die("%s cannot be read", path);
     while (fgets(line, sizeof line, in)) {
-        json_t *object = json_loads(line, 0, NULL);
+        json_t *object = json_loads(line, 0, nullptr);
         if (!object)
             bench_die("%s: this is no JSON: %s", path, line);
         json_array_append_new(list, object);
@@ -123,7 +123,8 @@ static void ask_index(const struct answers *answers, const json_t *question, str
     fc_query_init(&query);
     query.limit = TOP;
     snprintf(query.language, sizeof query.language, "%s", text_of(question, "language"));
-    bench_check(fc_query_parse(&query, fc_span_str(text_of(question, "text")), NULL), "question");
+    bench_check(fc_query_parse(&query, fc_span_str(text_of(question, "text")), nullptr),
+                "question");
     bench_check(fc_query_run(answers->replica, &query, &result), "search");
     for (uint32_t i = 0; i < result->hit_count; i++)
         keep(found, result->hits[i].key);
@@ -226,7 +227,7 @@ static void tell(const json_t *question, const struct found *found)
 static void ask(struct answers *answers, const json_t *question)
 {
     struct row *rows[] = {row_of(answers, "all"), row_of(answers, text_of(question, "language"))};
-    struct found found[2] = {0};
+    struct found found[2] = {};
     bool own = strcmp(text_of(question, "kind"), "own") == 0;
     ask_index(answers, question, &found[0]);
     ask_fts(answers, question, &found[1]);
@@ -269,7 +270,7 @@ static void load(struct answers *answers)
     answers->fixture.key = write_key;
     answers->fixture.write = write_offer;
     answers->replica = fixture_open_index(&answers->fixture, "replica");
-    fixture_publish(&answers->fixture, answers->replica, 0, count, 0, NULL);
+    fixture_publish(&answers->fixture, answers->replica, 0, count, 0, nullptr);
     fixture_path(&answers->fixture, "fts.sqlite", path);
     answers->fts = fts_create(path);
     fts_begin(answers->fts);
@@ -280,7 +281,7 @@ static void load(struct answers *answers)
 
 int main(int argc, char **argv)
 {
-    struct answers answers = {0};
+    struct answers answers = {};
     const json_t *question;
     size_t i;
     int option;

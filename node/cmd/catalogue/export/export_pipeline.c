@@ -44,7 +44,7 @@ static void clear_job(struct fc_export_line *pipeline, struct job *job)
     if (job->result)
         pipeline->plan.forget(job->result);
     free(job->texts);
-    *job = (struct job){0};
+    *job = (struct job){};
 }
 
 /* Waits for the oldest job in the pool. If the job still needs `settle`, runs that and queues the
@@ -134,7 +134,7 @@ enum fc_err fc_export_line_create(const struct fc_export_line_plan *plan,
     enum fc_err err = fc_thread_pool_create(&pool, &pipeline->pool);
     if (err != FC_OK) {
         free(pipeline);
-        *out = NULL;
+        *out = nullptr;
     }
     return err;
 }

@@ -42,7 +42,7 @@ static enum fc_err add_entry(void *ctx, const struct fc_message_entry *entry,
                              enum fc_err content_err, struct fc_span content)
 {
     struct exporter *exporter = ctx;
-    struct fc_document document = {0};
+    struct fc_document document = {};
     if (content_err != FC_OK)
         return fc_export_is_absent(&exporter->absent, content_err) ? FC_OK : content_err;
     /* Skip the "part" entries that list the files of a large dataset. */
@@ -51,7 +51,7 @@ static enum fc_err add_entry(void *ctx, const struct fc_message_entry *entry,
 
     /* A document that was imported from a spreadsheet is an offer, and need not be parsed. */
     bool is_offer = fc_sheet_created_document(content) ||
-                    (fc_document_read(content, &document, NULL) == FC_OK &&
+                    (fc_document_read(content, &document, nullptr) == FC_OK &&
                      fc_document_is_offer(fc_span_str(document.kind)));
     fc_document_finish(&document);
     if (!is_offer) {
@@ -82,8 +82,8 @@ static enum fc_err stop_at_first(void *ctx, const struct fc_own_offer *offer)
 enum fc_exit fc_export_sheet(struct fc_cli *cli, struct fc_client *client, const char *participant,
                              enum fc_sheet_format format, const char *language, FILE *out)
 {
-    struct exporter exporter = {0};
-    struct fc_buf bytes = {0};
+    struct exporter exporter = {};
+    struct fc_buf bytes = {};
     struct fc_hash id;
     enum fc_exit status =
         fc_client_participant_or_operator(cli, client, participant, "--participant", &id);
@@ -92,8 +92,8 @@ enum fc_exit fc_export_sheet(struct fc_cli *cli, struct fc_client *client, const
 
     enum fc_err err = fc_sheet_export_create(format, &exporter.sheet);
     if (err == FC_OK)
-        err = fc_client_documents(client,
-                                  &(struct fc_client_documents){&id, NULL, &exporter, add_entry});
+        err = fc_client_documents(
+            client, &(struct fc_client_documents){&id, nullptr, &exporter, add_entry});
     if (err == FC_OK || err == FC_E_MISSING) /* nothing was published yet */
         err = fc_sheet_export_write(exporter.sheet, language, &bytes);
     if (err == FC_OK && fwrite(bytes.data, 1, bytes.len, out) != bytes.len)
@@ -111,7 +111,7 @@ enum fc_exit fc_export_sheet(struct fc_cli *cli, struct fc_client *client, const
                     "and an import keeps them all",
                     exporter.without_files);
     }
-    if (err == FC_OK && fc_client_own_offers(client, &id, stop_at_first, NULL) == FC_E_KNOWN)
+    if (err == FC_OK && fc_client_own_offers(client, &id, stop_at_first, nullptr) == FC_E_KNOWN)
         fc_cli_note(cli, "restricted offers were left out: use fedcat export --restricted");
 
     fc_sheet_export_destroy(exporter.sheet);
@@ -123,7 +123,7 @@ enum fc_exit fc_export_sheet(struct fc_cli *cli, struct fc_client *client, const
 
 enum fc_exit fc_export_template(struct fc_cli *cli, const char *path, const char *language)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     enum fc_sheet_format format;
     bool is_stdout = strcmp(path, "-") == 0;
     if (!fc_export_sheet_format(path, &format) && !is_stdout) {

@@ -27,7 +27,7 @@ static enum fc_err ignore_entry(void *ctx, const struct fc_message_entry *entry)
 /* Whether the participant has an entry with this key. A failed lookup counts as true. */
 static bool has_entry(struct fc_client *client, const struct fc_hash *participant, const char *key)
 {
-    return fc_client_find(client, participant, fc_span_str(key), ignore_entry, NULL) !=
+    return fc_client_find(client, participant, fc_span_str(key), ignore_entry, nullptr) !=
            FC_E_MISSING;
 }
 
@@ -88,7 +88,7 @@ enum fc_exit fc_groups_withdraw_key(struct fc_cli *cli, struct fc_client *client
     if (fc_publisher_open(cli, client, key, &publisher) != FC_OK)
         return cli->status;
     publisher.forces = true; /* allows deleting the reading key's entry */
-    enum fc_err err = fc_publisher_send(&publisher, &op, 1, NULL, 0, &changed);
+    enum fc_err err = fc_publisher_send(&publisher, &op, 1, nullptr, 0, &changed);
     if (err != FC_OK)
         status = fc_client_fail(cli, client, err, "cannot withdraw the reading key");
     fc_publisher_close(&publisher);
@@ -101,7 +101,7 @@ static enum fc_exit replace_reading_key(struct fc_cli *cli, struct fc_client *cl
                                         const struct fc_hash *participant,
                                         const struct fc_publisher_options *key)
 {
-    struct fc_reading_keys held = {0};
+    struct fc_reading_keys held = {};
     struct fc_publisher publisher;
     struct fc_key new_key;
     bool is_held = fc_reading_keys_load(&cli->home, participant, &held) == FC_OK && held.count > 0;

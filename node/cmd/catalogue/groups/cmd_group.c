@@ -11,7 +11,7 @@
 /* The subcommands. The tables `verbs`, `forms` and `actions` follow this order. */
 enum verb { NEW, ADD, REMOVE, DELETE, REFRESH, CONFIRM, LIST, SHOW };
 static const char *const verbs[] = {"new",     "add",  "remove", "delete", "refresh",
-                                    "confirm", "list", "show",   NULL};
+                                    "confirm", "list", "show",   nullptr};
 
 struct input {
     struct fc_publisher_options key;
@@ -24,14 +24,14 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"all", 0, NULL,
+    {"all", 0, nullptr,
      "With confirm: resume restricted publishing for every participant on this node", FC_FLAG(all)},
     {"reading-key", 0, "KEY",
      "With confirm MEMBER: its reading key, obtained from the member through another channel",
      FC_TEXT(reading_key)},
     FC_PUBLISHER_OPTIONS,
-    FC_ARGUMENT(verb_name, NULL),
-    FC_ARGUMENTS(arguments, argument_count, NULL),
+    FC_ARGUMENT(verb_name, nullptr),
+    FC_ARGUMENTS(arguments, argument_count, nullptr),
     {0}};
 
 /* `confirm` has two uses. With a MEMBER, it accepts keys that the governors have set for that
@@ -211,7 +211,7 @@ static enum fc_exit confirm_groups(struct fc_cli *cli, struct fc_client *client,
 /* Confirms the groups of every participant whose restricted publishing is suspended. */
 static enum fc_exit confirm_all(struct fc_cli *cli, struct fc_client *client)
 {
-    struct fc_buf ids = {0};
+    struct fc_buf ids = {};
     fc_gap_report_ids(client, FC_GAP_GROUPS_UNCONFIRMED, &ids);
     enum fc_exit status = ids.failed ? fc_cli_fail(cli, FC_E_NOMEM, "participants") : FC_EXIT_OK;
     for (size_t at = 0; at < ids.len; at += sizeof(struct fc_hash))
@@ -275,7 +275,7 @@ const struct fc_command fc_command_group = {
     .example = "fedcat group new partners \"Nimbus Cloud\" 3fa85f64",
     .options = options,
     .check = check,
-    .input = &(struct input){.verb_name = NULL},
+    .input = &(struct input){.verb_name = nullptr},
     .work = run,
     .run = fc_client_run_command,
 };

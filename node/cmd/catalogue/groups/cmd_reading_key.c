@@ -15,16 +15,16 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"replace", 0, NULL, "With new: replace the published key, if it was lost or stolen",
+    {"replace", 0, nullptr, "With new: replace the published key, if it was lost or stolen",
      FC_FLAG(replace)},
-    {"discard-groups", 0, NULL,
+    {"discard-groups", 0, nullptr,
      "With --replace: first delete all your groups and restricted offers, which cannot be changed "
      "without the lost key",
      FC_FLAG(discard_groups)},
-    {"force", 0, NULL, "With delete: also delete a key that is in use", FC_FLAG(force)},
+    {"force", 0, nullptr, "With delete: also delete a key that is in use", FC_FLAG(force)},
     FC_PUBLISHER_OPTIONS,
-    FC_ARGUMENT(verb, NULL),
-    FC_ARGUMENT(argument, NULL),
+    FC_ARGUMENT(verb, nullptr),
+    FC_ARGUMENT(argument, nullptr),
     {0}};
 
 static bool is_verb(const struct input *input, const char *verb)
@@ -37,9 +37,9 @@ static void check(struct argp_state *state)
     const struct input *input = state->input;
     fc_cli_check_subcommand(
         state, input->verb,
-        (const char *const[]){"new", "list", "export", "import", "delete", NULL});
+        (const char *const[]){"new", "list", "export", "import", "delete", nullptr});
     const bool needs_argument = !is_verb(input, "new") && !is_verb(input, "list");
-    const bool has_argument = input->argument != NULL;
+    const bool has_argument = input->argument != nullptr;
     if (needs_argument != has_argument) {
         argp_error(
             state,
@@ -72,7 +72,7 @@ static enum fc_exit print_key(struct fc_cli *cli, struct fc_client *client,
         return FC_EXIT_OK;
     }
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_key(json, "key", key);
     fc_json_hash(json, "participant", participant);
     fc_json_bool(json, "current", current);
@@ -132,7 +132,7 @@ static enum fc_exit run_new(struct fc_cli *cli, struct fc_client *client, const 
 static enum fc_exit run_delete(struct fc_cli *cli, struct fc_client *client,
                                const struct input *input, const struct fc_reading_keys *keys)
 {
-    const struct fc_reading_key *found = NULL;
+    const struct fc_reading_key *found = nullptr;
     size_t len = strlen(input->argument), matches = 0;
     for (size_t i = 0; i < keys->count && len >= KEY_DIGITS_MIN; i++) {
         if (strncmp(fc_hex_of(&keys->list[i].public_key), input->argument, len) == 0) {
@@ -201,7 +201,7 @@ static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *ctx)
         return fc_reading_key_export(cli, client, &participant, input->argument);
 
     enum fc_err err =
-        fc_reading_keys_load(&cli->home, for_one_participant ? &participant : NULL, &keys);
+        fc_reading_keys_load(&cli->home, for_one_participant ? &participant : nullptr, &keys);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/keys", cli->home.path);
     if (is_verb(input, "list"))
@@ -226,7 +226,7 @@ const struct fc_command fc_command_reading_key = {
     .example = "fedcat reading-key export reading.key",
     .options = options,
     .check = check,
-    .input = &(struct input){.verb = NULL},
+    .input = &(struct input){.verb = nullptr},
     .work = run,
     .run = fc_client_run_command,
 };

@@ -15,7 +15,7 @@ static enum fc_err fetch_members(struct fc_client *client, const struct fc_hash 
                                  struct fc_span name, struct fc_unpack *in, uint64_t *key_count,
                                  uint32_t *count)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     fc_group_members_pack_request(provider, name, &arguments);
     enum fc_err err = fc_client_call(client, FC_VERB_GROUP, &arguments, in);
     if (err != FC_OK)
@@ -41,7 +41,7 @@ static void show_member(const struct fc_group_member *member, struct fc_json *js
         [FC_READER_BEHIND] = "cannot read new offers: this node has no disk space for its feed",
     };
     if (json) {
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_hash(json, "participant", &member->id);
         fc_json_span(json, "name", member->name);
         fc_json_text(json, "state", fc_reader_state_name(member->state));
@@ -67,7 +67,7 @@ static enum fc_err show_offer(void *ctx, const struct fc_own_offer *offer)
     if (!fc_span_eq(offer->group, offers->group) || fc_part_is(entry->key))
         return FC_OK;
     if (offers->json) {
-        fc_json_object(offers->json, NULL);
+        fc_json_object(offers->json, nullptr);
         fc_json_span(offers->json, "key", entry->key);
         fc_json_text(offers->json, "status", fc_status_name(entry->status));
         fc_json_end(offers->json);
@@ -86,7 +86,7 @@ enum fc_exit fc_group_report_show(struct fc_cli *cli, struct fc_client *client,
     struct fc_unpack in;
     uint64_t key_count = 0;
     uint32_t count = 0;
-    struct offer_listing offers = {fc_span_str(name), cli->json ? fc_json_create() : NULL};
+    struct offer_listing offers = {fc_span_str(name), cli->json ? fc_json_create() : nullptr};
     enum fc_err err = FC_E_NOMEM;
     if (!cli->json || offers.json)
         err = fetch_members(client, provider, offers.group, &in, &key_count, &count);
@@ -96,7 +96,7 @@ enum fc_exit fc_group_report_show(struct fc_cli *cli, struct fc_client *client,
     }
 
     /* The fc_json functions do nothing in text mode, where `offers.json` is NULL. */
-    fc_json_object(offers.json, NULL);
+    fc_json_object(offers.json, nullptr);
     fc_json_text(offers.json, "name", name);
     fc_json_uint(offers.json, "keys", key_count);
     fc_json_array(offers.json, "members");
@@ -140,7 +140,7 @@ static enum fc_err list_group(struct fc_cli *cli, struct fc_client *client,
         return FC_OK;
     }
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_span(json, "name", name);
     fc_json_uint(json, "members", count);
     fc_json_uint(json, "readers", readers);
@@ -155,7 +155,7 @@ static enum fc_err for_each_group(struct fc_cli *cli, struct fc_client *client,
                                                        const struct fc_hash *provider,
                                                        struct fc_span name))
 {
-    struct fc_buf arguments = {0}, names = {0};
+    struct fc_buf arguments = {}, names = {};
     struct fc_unpack in;
     fc_pack_array(&arguments, 1);
     fc_message_put_hash(&arguments, provider);
@@ -210,7 +210,7 @@ static enum fc_err list_members(struct fc_cli *cli, struct fc_client *client,
     puts(err == FC_OK && count == 0 ? ": no members" : "");
     for (uint32_t i = 0; i < count && err == FC_OK; i++) {
         struct fc_group_member member = fc_group_members_next(&in);
-        show_member(&member, NULL);
+        show_member(&member, nullptr);
     }
     (void)fflush(stdout); /* a message about them follows */
     return err;
@@ -236,7 +236,7 @@ void fc_group_report_status(struct fc_client *client, struct fc_json *json)
     };
     struct fc_unpack in;
     uint32_t count = 0;
-    if (fc_client_call(client, FC_VERB_STALE_GROUPS, NULL, &in) == FC_OK)
+    if (fc_client_call(client, FC_VERB_STALE_GROUPS, nullptr, &in) == FC_OK)
         count = fc_unpack_array(&in, 0, UINT32_MAX);
 
     fc_json_array(json, "unattended_groups");
@@ -248,7 +248,7 @@ void fc_group_report_status(struct fc_client *client, struct fc_json *json)
         uint64_t reason = fc_unpack_uint(&in, FC_UNATTENDED_NO_READING_KEY);
         uint64_t stale = fc_unpack_uint(&in, UINT32_MAX);
         if (json) {
-            fc_json_object(json, NULL);
+            fc_json_object(json, nullptr);
             fc_json_hash(json, "participant", &id);
             fc_json_span(json, "name", name);
             fc_json_text(json, "reason", reasons[reason].code);

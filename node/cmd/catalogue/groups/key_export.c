@@ -27,7 +27,7 @@ enum {
 
 static bool file_equals(const char *path, struct fc_span text)
 {
-    struct fc_buf content = {0};
+    struct fc_buf content = {};
     bool is_equal = fc_file_read(path, EXPORT_BYTES_MAX, &content) == FC_OK &&
                     fc_span_eq(fc_buf_span(&content), text);
     fc_keyfile_wipe_buf(&content);
@@ -55,7 +55,7 @@ static enum fc_exit export_key(struct fc_cli *cli, const char *from, const struc
                                const char *to)
 {
     struct fc_keyfile key;
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     if (reader)
         fc_buf_format(&text, HEADING "%s\n", fc_hex_of(reader));
     enum fc_err err = from && to ? fc_keyfile_read(from, &key) : FC_E_NOMEM;
@@ -133,7 +133,7 @@ static bool find_holder(const struct fc_home *home, const struct fc_ledger *ledg
                         const char *name, struct fc_participant *holder)
 {
     struct fc_keyfile key;
-    struct fc_config *config = NULL;
+    struct fc_config *config = nullptr;
     const bool has_feed_key = fc_home_key_read(home, "feed", name, &key) == FC_OK;
     for (size_t i = 0; has_feed_key && i < fc_ledger_participant_count(ledger); i++) {
         fc_ledger_participant_at(ledger, i, holder);
@@ -142,7 +142,7 @@ static bool find_holder(const struct fc_home *home, const struct fc_ledger *ledg
     }
 
     const bool is_operator =
-        fc_config_load(home, &config, NULL) == FC_OK && strcmp(config->operator_name, name) == 0;
+        fc_config_load(home, &config, nullptr) == FC_OK && strcmp(config->operator_name, name) == 0;
     fc_config_free(config);
     return is_operator && fc_home_key_read(home, "node", "", &key) == FC_OK &&
            fc_node_operator(home, ledger, &key.public_key, holder);
@@ -193,18 +193,18 @@ static bool is_unused_recovery_key(const struct fc_cli *cli, const struct fc_led
 static struct fc_ledger *open_ledger(const struct fc_cli *cli)
 {
     struct fc_cli cli_copy = *cli; /* so that a failure leaves cli->status unchanged */
-    struct fc_ledger *ledger = NULL;
+    struct fc_ledger *ledger = nullptr;
     if (fc_home_has(&cli->home, "store/data.mdb") &&
-        fc_governance_open(&cli_copy, NULL, &ledger) != FC_EXIT_OK) {
+        fc_governance_open(&cli_copy, nullptr, &ledger) != FC_EXIT_OK) {
         fc_ledger_destroy(ledger);
-        return NULL;
+        return nullptr;
     }
     return ledger;
 }
 
 enum fc_exit fc_keys_export(struct fc_cli *cli, const char *folder)
 {
-    struct fc_directory keys = {0};
+    struct fc_directory keys = {};
     char *path = fc_home_path(&cli->home, "keys");
     size_t saved = 0, failed = 0;
     enum fc_err err = path ? fc_directory_list_if_any(path, "*", &keys) : FC_E_NOMEM;
@@ -216,7 +216,7 @@ enum fc_exit fc_keys_export(struct fc_cli *cli, const char *folder)
     if (status == FC_EXIT_OK && mkdir(folder, 0700) != 0 && errno != EEXIST)
         status = fc_cli_fail_to_create(cli, fc_file_error(errno), folder);
 
-    struct fc_ledger *ledger = status == FC_EXIT_OK ? open_ledger(cli) : NULL;
+    struct fc_ledger *ledger = status == FC_EXIT_OK ? open_ledger(cli) : nullptr;
     for (size_t i = 0; i < keys.count && status == FC_EXIT_OK; i++) {
         struct fc_hash reader;
         bool is_reading;
@@ -224,7 +224,7 @@ enum fc_exit fc_keys_export(struct fc_cli *cli, const char *folder)
             is_unused_recovery_key(cli, ledger, keys.entries[i].name))
             continue;
         char *from = keys.entries[i].path, *to = fc_path_join(folder, keys.entries[i].name);
-        if (export_key(cli, from, is_reading ? &reader : NULL, to) == FC_EXIT_OK)
+        if (export_key(cli, from, is_reading ? &reader : nullptr, to) == FC_EXIT_OK)
             saved++;
         else
             failed++;
@@ -276,7 +276,7 @@ static bool parse_export(struct fc_span text, struct fc_hash *participant,
         return false;
     memcpy(id, text.data + sizeof HEADING - 1, ID_DIGITS);
     *key_file = fc_span(text.data + HEADING_LINE_BYTES, text.len - HEADING_LINE_BYTES);
-    bool is_valid = fc_keyfile_parse(*key_file, true, fc_span(NULL, 0), &key) == FC_OK &&
+    bool is_valid = fc_keyfile_parse(*key_file, true, fc_span(nullptr, 0), &key) == FC_OK &&
                     key.kind == FC_KEY_READING && fc_cli_hash(id, participant) == FC_OK;
     *public_key = key.public_key;
     fc_keyfile_wipe(&key);
@@ -293,7 +293,7 @@ struct exported_key {
 /* Returns FC_E_FORMAT if the file is not an exported reading key, or the error from reading it. */
 static enum fc_err read_export(const char *file, struct exported_key *out)
 {
-    *out = (struct exported_key){0};
+    *out = (struct exported_key){};
     enum fc_err err = fc_file_read(file, EXPORT_BYTES_MAX, &out->text);
     normalise(&out->text);
     if (err != FC_OK)
@@ -319,7 +319,7 @@ bool fc_reading_key_identify(const char *file, struct fc_hash *participant,
 static enum fc_exit install(struct fc_cli *cli, struct fc_client *client, const char *file,
                             struct exported_key *key)
 {
-    char *path = NULL;
+    char *path = nullptr;
     enum fc_err err = read_export(file, key);
     if (err == FC_OK) {
         path = fc_reading_key_path(&cli->home, &key->participant, &key->public_key);
@@ -346,7 +346,7 @@ static enum fc_exit install(struct fc_cli *cli, struct fc_client *client, const 
 enum fc_exit fc_reading_key_install(struct fc_cli *cli, const char *file)
 {
     struct exported_key key;
-    return install(cli, NULL, file, &key);
+    return install(cli, nullptr, file, &key);
 }
 
 /* Imports all exported reading keys in the folder, in two passes. The first installs the keys. The
@@ -378,7 +378,7 @@ static enum fc_exit import_folder(struct fc_cli *cli, struct fc_client *client, 
         if (!fc_reading_key_identify(files.entries[i].path, &key.participant, &key.public_key))
             continue;
         found++;
-        if (fc_groups_resume(cli, client, &key.participant, NULL) != FC_EXIT_OK)
+        if (fc_groups_resume(cli, client, &key.participant, nullptr) != FC_EXIT_OK)
             status = FC_EXIT_PARTLY;
     }
 
@@ -407,5 +407,5 @@ enum fc_exit fc_reading_key_import(struct fc_cli *cli, struct fc_client *client,
          !fc_key_eq(&published, &key.public_key)))
         fc_cli_warn(cli, "this is not the key that the participant has published, as far as this "
                          "node knows, so it may open nothing");
-    return fc_groups_resume(cli, client, &key.participant, NULL);
+    return fc_groups_resume(cli, client, &key.participant, nullptr);
 }

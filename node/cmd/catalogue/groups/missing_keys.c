@@ -34,10 +34,10 @@ struct row {
 /* Positions `in` at the first row of the node's reply. If the call fails, `in` is empty. */
 static void fetch_gaps(struct fc_client *client, struct fc_unpack *in)
 {
-    if (fc_client_call(client, FC_VERB_KEY_GAPS, NULL, in) == FC_OK)
+    if (fc_client_call(client, FC_VERB_KEY_GAPS, nullptr, in) == FC_OK)
         fc_unpack_array(in, 0, UINT32_MAX);
     else
-        fc_unpack_init(in, fc_span(NULL, 0));
+        fc_unpack_init(in, fc_span(nullptr, 0));
 }
 
 /* Reads the next [gap, id, name] row. Returns false at the end of the reply. */
@@ -78,7 +78,7 @@ void fc_gap_report_status(struct fc_client *client, struct fc_json *json)
         print_gap(stdout, gaps[gap].label, in, (enum fc_key_gap)gap);
     fc_json_array(json, "key_gaps");
     for (struct row row; json && read_row(&in, &row);) {
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "gap", gaps[row.gap].code);
         fc_json_hash(json, row.gap == FC_GAP_GOVERNOR_KEY_UNSAVED ? "governor" : "participant",
                      &row.id);

@@ -13,7 +13,7 @@ enum fc_exit fc_provider_find(struct fc_cli *cli, struct fc_client *client,
 {
     struct fc_message_participant found;
     struct fc_keyfile key;
-    char *path = NULL;
+    char *path = nullptr;
     /* --as names a key in keys/ if there is one with that name, and otherwise a participant. */
     if (options->as && !options->key_file && !fc_publisher_has_key(&cli->home, options->as)) {
         if (fc_client_find_participant(cli, client, options->as, participant) != FC_OK)
@@ -44,11 +44,11 @@ enum fc_err fc_provider_fetch_reading_key(struct fc_client *client,
                                           const struct fc_hash *participant, struct fc_key *key)
 {
     struct fc_hash key_hash = fc_key_hash(fc_span_str(FC_READING_KEY_ENTRY));
-    struct fc_buf document = {0};
-    *key = (struct fc_key){0};
+    struct fc_buf document = {};
+    *key = (struct fc_key){};
     enum fc_err err = fc_client_content(client, participant, &key_hash, &document);
     if (err == FC_OK)
-        err = fc_reading_key_entry_parse(fc_buf_span(&document), key, NULL);
+        err = fc_reading_key_entry_parse(fc_buf_span(&document), key, nullptr);
     fc_buf_finish(&document);
     return err;
 }
@@ -76,7 +76,7 @@ enum fc_exit fc_provider_send(struct fc_cli *cli, struct fc_publisher *publisher
     *has_signed = false;
     /* A group request travels as the audience of a write that has no operations. */
     publisher->audience = *audience;
-    enum fc_err err = fc_publisher_send(publisher, NULL, 0, NULL, 0, &changed);
+    enum fc_err err = fc_publisher_send(publisher, nullptr, 0, nullptr, 0, &changed);
     if (err != FC_OK)
         return fc_provider_fail(cli, publisher->client, err);
     *has_signed = stored_version(publisher) > before;

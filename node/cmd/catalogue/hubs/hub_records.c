@@ -66,10 +66,10 @@ static enum fc_exit store_needed_records(struct fc_submission *submission,
 
 static enum fc_exit download_records(struct fc_submission *submission, struct fc_hub *hub)
 {
-    struct fc_record_file file = {0};
-    struct fc_ledger *hub_ledger = NULL;
+    struct fc_record_file file = {};
+    struct fc_ledger *hub_ledger = nullptr;
     struct fc_participant own;
-    enum fc_exit status = fc_member_fetch_records(hub->client, NULL, &file.bytes, NULL);
+    enum fc_exit status = fc_member_fetch_records(hub->client, nullptr, &file.bytes, nullptr);
     if (status == FC_EXIT_OK) {
         enum fc_err err = fc_record_file_split(&file);
         if (err == FC_OK)
@@ -82,7 +82,7 @@ static enum fc_exit download_records(struct fc_submission *submission, struct fc
         const bool is_admitted =
             find_own_participant(submission, fc_replica_ledger(submission->replica), &own) ||
             find_own_participant(submission, hub_ledger, &own);
-        status = store_needed_records(submission, &file, is_admitted ? &own.id : NULL);
+        status = store_needed_records(submission, &file, is_admitted ? &own.id : nullptr);
     }
     fc_ledger_destroy(hub_ledger);
     fc_record_file_finish(&file);

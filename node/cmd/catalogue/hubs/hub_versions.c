@@ -49,7 +49,7 @@ static void finish_history(struct history *history)
 
 static enum fc_exit read_history(struct fc_submission *submission, struct history *history)
 {
-    *history = (struct history){0};
+    *history = (struct history){};
     const enum fc_err err = fc_replica_history(submission->replica, &submission->participant, 0,
                                                add_to_history, history);
     if (err == FC_OK || err == FC_E_AGAIN || err == FC_E_MISSING)
@@ -98,7 +98,7 @@ static enum fc_exit report_unknown_head(struct fc_submission *submission, const 
 {
     const struct fc_hash federation = fc_replica_federation(submission->replica);
     char version[FC_VERSION_TEXT_BYTES];
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     struct fc_proof proof;
     fc_version_text(hub->feed.version, version);
     const bool is_proven =
@@ -175,7 +175,7 @@ struct documents {
 static enum fc_err add_document(struct fc_submission *submission, const struct fc_op *put,
                                 struct documents *documents)
 {
-    struct fc_buf hold = {0};
+    struct fc_buf hold = {};
     struct fc_entry entry;
     enum fc_err err = fc_replica_entry(submission->replica, &submission->participant,
                                        &put->key_hash, &hold, &entry);
@@ -235,7 +235,7 @@ static bool should_send(const struct fc_hub *hub, fc_version version)
 static enum fc_err send_version(struct fc_submission *submission, const struct kept_head *head,
                                 struct fc_span delta)
 {
-    struct fc_buf bundle = {0};
+    struct fc_buf bundle = {};
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < submission->hub_count && err == FC_OK; i++) {
         struct fc_hub *hub = &submission->hubs[i];

@@ -47,9 +47,9 @@ static bool needs_heartbeat(const struct fc_submission *submission)
 static enum fc_exit sign_heartbeat(struct fc_submission *submission)
 {
     const struct fc_write write = {.asker = FC_ASKER_OWNER, .participant = submission->participant};
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     const enum fc_verb verb = fc_write_pack(&write, &arguments);
-    const enum fc_err err = fc_client_call(submission->client, verb, &arguments, NULL);
+    const enum fc_err err = fc_client_call(submission->client, verb, &arguments, nullptr);
     if (err != FC_OK)
         return fc_client_fail(submission->cli, submission->client, err, "heartbeat");
     return FC_EXIT_OK;
@@ -81,12 +81,13 @@ static enum fc_exit print_json(const struct fc_submission *submission, const str
 {
     char version[FC_VERSION_TEXT_BYTES];
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_hash(json, "participant", &submission->participant);
-    fc_json_text(json, "version", feed->version ? fc_version_text(feed->version, version) : NULL);
+    fc_json_text(json, "version",
+                 feed->version ? fc_version_text(feed->version, version) : nullptr);
     fc_json_array(json, "hubs");
     for (uint32_t i = 0; i < submission->hub_count; i++) {
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "url", submission->hubs[i].url);
         fc_json_uint(json, "sent", submission->hubs[i].versions_sent);
         fc_json_bool(json, "current", is_current(&submission->hubs[i], feed));
@@ -101,7 +102,7 @@ static enum fc_exit print_json(const struct fc_submission *submission, const str
 static enum fc_exit confirm_and_print(struct fc_submission *submission)
 {
     struct fc_cli *cli = submission->cli;
-    struct fc_feed feed = {0};
+    struct fc_feed feed = {};
     char version[FC_VERSION_TEXT_BYTES];
     enum fc_exit status = FC_EXIT_OK;
     const enum fc_err err =
@@ -158,7 +159,7 @@ static enum fc_exit submit(struct fc_submission *submission)
     /* If the history is full of unconfirmed versions, one more would push the oldest out. The
      * heartbeat then waits for the next run, when the hubs have confirmed them. */
     const bool may_sign = !fc_submissions_refusal(&submission->cli->home, submission->replica,
-                                                  &submission->participant, NULL);
+                                                  &submission->participant, nullptr);
     if (may_sign && needs_heartbeat(submission)) {
         status = sign_heartbeat(submission);
         if (status == FC_EXIT_OK)
@@ -189,7 +190,7 @@ static enum fc_exit run_with_hubs(struct fc_cli *cli, const char *const *urls, u
                                   enum fc_exit (*work)(struct fc_submission *submission))
 {
     struct fc_submission submission = {.cli = cli, .hub_count = count};
-    struct fc_config *config = NULL;
+    struct fc_config *config = nullptr;
     if (fc_cli_config(cli, &config) != FC_OK)
         return cli->status;
     submission.key_name = config->operator_name;

@@ -31,7 +31,7 @@ void fc_import_keys_json(struct fc_json *json, const char *name, char *const *ke
 {
     fc_json_array(json, name);
     for (size_t i = 0; i < count; i++)
-        fc_json_text(json, NULL, keys[i]);
+        fc_json_text(json, nullptr, keys[i]);
     fc_json_end(json);
 }
 
@@ -40,10 +40,11 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct fc_import_report
     struct fc_json *json = fc_json_create();
     char version[FC_VERSION_TEXT_BYTES];
     fc_version signed_version = report->publisher->version;
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_hash(json, "participant", &report->publisher->participant);
     fc_json_text(json, "name", report->publisher->name);
-    fc_json_text(json, "version", signed_version ? fc_version_text(signed_version, version) : NULL);
+    fc_json_text(json, "version",
+                 signed_version ? fc_version_text(signed_version, version) : nullptr);
     fc_json_bool(json, "dry_run", report->dry_run);
     fc_group_members_keyless_json(json, report->publisher->keyless_members);
     fc_import_report_json(json, report);

@@ -61,8 +61,8 @@ static void append_program(struct fc_span text, struct fc_buf *program)
 static enum fc_exit load_mapping(struct fc_cli *cli, const char *path,
                                  struct fc_list_mapping_file *file)
 {
-    struct fc_buf bytes = {0}, storage = {0};
-    struct fc_span text = {0};
+    struct fc_buf bytes = {}, storage = {};
+    struct fc_span text = {};
     enum fc_err err = fc_file_read(path, FC_MAPPING_BYTES_MAX, &bytes);
     if (err == FC_OK)
         err = fc_decode(fc_buf_span(&bytes), &storage, &text);
@@ -96,7 +96,7 @@ enum fc_exit fc_list_options_apply(struct fc_cli *cli, const struct fc_list_opti
     if (!options->map)
         return FC_EXIT_OK;
     settings->mapping = options->map;
-    settings->program = NULL;
+    settings->program = nullptr;
     if (fc_mapping_find(options->map))
         return FC_EXIT_OK;
     const enum fc_exit status = load_mapping(cli, options->map, file);
@@ -115,7 +115,7 @@ static struct fc_span summary_of(const struct fc_mapping *mapping)
 static enum fc_err print_mapping_json(const struct fc_mapping *mapping, bool with_program)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "name", mapping->name);
     fc_json_span(json, "summary", summary_of(mapping));
     if (with_program)
@@ -134,7 +134,7 @@ enum fc_exit fc_list_print_mappings(struct fc_cli *cli, const char *name)
         if (name && strcmp(name, mapping->name) != 0)
             continue;
         if (cli->json) {
-            if (print_mapping_json(mapping, name != NULL) != FC_OK)
+            if (print_mapping_json(mapping, name != nullptr) != FC_OK)
                 return FC_EXIT_FAILED;
         } else if (name) {
             (void)fputs(mapping->program, stdout);
@@ -159,7 +159,7 @@ static void print_law(const struct fc_cli *cli, const char *name, const struct f
 void fc_list_print_law(const struct fc_cli *cli, const char *name,
                        const struct fc_list_settings *settings)
 {
-    struct fc_buf summary = {0};
+    struct fc_buf summary = {};
     if (fc_mapped_list_law(settings, &summary) == FC_OK)
         print_law(cli, name, &summary);
     fc_buf_finish(&summary);

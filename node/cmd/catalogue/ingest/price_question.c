@@ -30,7 +30,7 @@ static bool confirm(void *ctx, const char *key, const char *text)
         return question->accepts_all;
 
     struct fc_ask ask;
-    const char *answer = NULL;
+    const char *answer = nullptr;
     fc_ask_begin(&ask, question->cli);
     fc_cli_warn(question->cli, "%s: %s", key, text);
     fc_ask_text(&ask, &prompt, &answer);

@@ -39,7 +39,7 @@ static void print_event(void *ctx, const struct fc_report_event *event)
         break;
     case FC_REPORT_END:
         fc_progress_end(&progress);
-        progress.cli = NULL;
+        progress.cli = nullptr;
         break;
     }
 }
@@ -51,9 +51,9 @@ struct fc_reporter fc_cli_reporter(struct fc_cli *cli)
 
 enum fc_err fc_context_folder(struct fc_cli *cli, char **folder)
 {
-    struct fc_config *config = NULL;
+    struct fc_config *config = nullptr;
     enum fc_err err = fc_cli_config(cli, &config);
-    *folder = err == FC_OK ? strdup(config->contexts) : NULL;
+    *folder = err == FC_OK ? strdup(config->contexts) : nullptr;
     fc_config_free(config);
     if (err != FC_OK || *folder)
         return err;
@@ -66,8 +66,8 @@ enum fc_err fc_context_folder(struct fc_cli *cli, char **folder)
 enum fc_err fc_publisher_key_path(struct fc_cli *cli, const struct fc_publisher_options *options,
                                   char **path)
 {
-    struct fc_config *config = NULL;
-    *path = NULL;
+    struct fc_config *config = nullptr;
+    *path = nullptr;
     if (options->key_file) {
         *path = strdup(options->key_file);
         if (!*path)
@@ -88,7 +88,7 @@ enum fc_err fc_publisher_key_path(struct fc_cli *cli, const struct fc_publisher_
 
 bool fc_publisher_has_key(const struct fc_home *home, const char *name)
 {
-    char *path = NULL;
+    char *path = nullptr;
     bool exists = fc_home_key_path(home, "feed", name, &path) == FC_OK && access(path, F_OK) == 0;
     free(path);
     return exists;
@@ -98,7 +98,7 @@ bool fc_publisher_has_key(const struct fc_home *home, const char *name)
  * it. */
 static enum fc_err find_key(struct fc_cli *cli, const struct fc_key *feed_key, char **path)
 {
-    char **names = NULL;
+    char **names = nullptr;
     size_t count = 0;
     enum fc_err err = fc_home_keys(&cli->home, "feed", &names, &count);
     for (size_t i = 0; i < count && err == FC_OK && !*path; i++) {
@@ -107,7 +107,7 @@ static enum fc_err find_key(struct fc_cli *cli, const struct fc_key *feed_key, c
         if (err == FC_OK &&
             (fc_keyfile_read(*path, &key) != FC_OK || !fc_key_eq(&key.public_key, feed_key))) {
             free(*path);
-            *path = NULL;
+            *path = nullptr;
         }
     }
     fc_home_names_free(names, count);
@@ -318,7 +318,7 @@ enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
                               const struct fc_publisher_options *options, struct fc_publisher *out)
 {
     struct fc_keyfile key_info;
-    char *path = NULL;
+    char *path = nullptr;
     *out = (struct fc_publisher){
         .home = &cli->home, .client = client, .reporter = fc_cli_reporter(cli)};
 
@@ -362,13 +362,13 @@ enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
 enum fc_err fc_publisher_connect(struct fc_cli *cli, const struct fc_publisher_options *options,
                                  struct fc_publisher *out)
 {
-    struct fc_client *client = NULL;
+    struct fc_client *client = nullptr;
     enum fc_err err = fc_client_open(cli, &client);
     if (err == FC_OK)
         err = fc_publisher_open(cli, client, options, out);
     if (err != FC_OK) {
         fc_client_close(client);
-        out->client = NULL;
+        out->client = nullptr;
     }
     return err;
 }

@@ -61,7 +61,7 @@ enum fc_err fc_publisher_connect(struct fc_cli *cli, const struct fc_publisher_o
 #define FC_AUDIENCE_OPTIONS                                                                        \
     {"for", 0, "GROUP", "Encrypt the offers for this group; \"members\" is all current members",   \
      FC_TEXT_ONCE(audience.group)},                                                                \
-    {"public", 0, NULL, "Make the offers public, even those that are currently restricted",        \
+    {"public", 0, nullptr, "Make the offers public, even those that are currently restricted",        \
      FC_FLAG(audience.is_public)}
 
 /* clang-format on */

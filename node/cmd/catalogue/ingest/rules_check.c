@@ -20,14 +20,14 @@ enum {
 enum fc_exit fc_conformity_init(struct fc_conformity *check, struct fc_cli *cli,
                                 struct fc_client *client, bool strict)
 {
-    struct fc_ruleset *rules = NULL;
+    struct fc_ruleset *rules = nullptr;
     struct fc_error error;
     *check = (struct fc_conformity){.cli = cli, .strict = strict};
     /* A check that is not strict only prints a note, so skip it if notes are suppressed. */
     if (!strict && (cli->quiet || cli->json))
         return FC_EXIT_OK;
 
-    if (strict && fc_submissions_read(&cli->home, &(struct fc_submissions){0})) {
+    if (strict && fc_submissions_read(&cli->home, &(struct fc_submissions){})) {
         fc_cli_warn(cli, "--strict needs the federation's rules, which only a node receives, so "
                          "nothing was published; omit it, and read the violations at a hub");
         return FC_EXIT_REFUSED;
@@ -35,7 +35,7 @@ enum fc_exit fc_conformity_init(struct fc_conformity *check, struct fc_cli *cli,
 
     /* NULL asks for the rule set in force. FC_E_MISSING means that the federation has none, and
      * FC_E_AGAIN that this node has not received all of it yet. */
-    enum fc_err err = fc_client_ruleset(client, NULL, &rules, &error);
+    enum fc_err err = fc_client_ruleset(client, nullptr, &rules, &error);
     if (err != FC_OK && err != FC_E_MISSING && strict) {
         fc_cli_warn(cli, "--strict needs the rule set, so nothing was published: %s", error.text);
         return err == FC_E_AGAIN ? FC_EXIT_BUSY : FC_EXIT_FAILED;
@@ -215,7 +215,7 @@ static enum fc_err check_entries(struct catalogue_check *catalogue_check,
 enum fc_exit fc_import_check_conformity(struct fc_cli *cli, struct fc_client *client,
                                         const struct fc_import_content *content, bool strict)
 {
-    struct catalogue_check catalogue_check = {0};
+    struct catalogue_check catalogue_check = {};
     const struct fc_conformity *check = &catalogue_check.check;
     enum fc_exit status = fc_conformity_init(&catalogue_check.check, cli, client, strict);
     enum fc_err err = FC_OK;

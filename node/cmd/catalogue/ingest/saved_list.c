@@ -40,7 +40,7 @@ static enum fc_exit add_rates(struct fc_cli *cli, struct fc_saved_list *saved, c
                               struct fc_span bytes)
 {
     const struct fc_list_settings *settings = &saved->list.settings;
-    struct fc_error error = {0};
+    struct fc_error error = {};
     enum fc_err err;
     if (saved->path)
         err = fc_error_set(&error, FC_E_FORMAT, "import a file of exchange rates on its own");
@@ -61,8 +61,8 @@ enum fc_exit fc_saved_list_add(struct fc_cli *cli, struct fc_saved_list *saved, 
 {
     struct fc_list_settings *settings = &saved->list.settings;
     struct fc_list_format format = {.is_list = true, .mapping = settings->mapping};
-    struct fc_error error = {0};
-    struct fc_buf json = {0};
+    struct fc_error error = {};
+    struct fc_buf json = {};
     if (saved->list.is_rates || fc_ecb_rates_detect(bytes))
         return add_rates(cli, saved, path, bytes);
     /* The first list's format holds for all later files. Until then, a file may be in some other
@@ -73,7 +73,7 @@ enum fc_exit fc_saved_list_add(struct fc_cli *cli, struct fc_saved_list *saved, 
         return FC_EXIT_OK;
     settings->mapping = format.mapping;
     saved->path = saved->path ? saved->path : path;
-    enum fc_err err = fc_response_normalise(bytes, format.mapping != NULL, &json, &error);
+    enum fc_err err = fc_response_normalise(bytes, format.mapping != nullptr, &json, &error);
     if (err == FC_OK && !format.mapping && !fc_listed_offers_detect(fc_buf_span(&json)))
         err = fc_error_set(&error, FC_E_FORMAT, "it is no list of offers: import it separately");
     if (err == FC_OK)
@@ -103,7 +103,7 @@ void fc_saved_list_use_cache(const struct fc_cli *cli, struct fc_saved_list *sav
 enum fc_exit fc_saved_list_convert(struct fc_cli *cli, struct fc_saved_list *saved,
                                    bool audience_stated)
 {
-    struct fc_error error = {0};
+    struct fc_error error = {};
     enum fc_err err = fc_rdf_create(&saved->documents);
     if (saved->list.settings.service && !saved->list.settings.mapping)
         err = fc_error_set(&error, FC_E_ARG, "--service is only for a list with a mapping");
@@ -209,7 +209,7 @@ enum fc_exit fc_saved_list_import(struct fc_cli *cli, struct fc_saved_list *save
                                   struct fc_harvest plan, const struct fc_audience *audience,
                                   bool forces)
 {
-    const struct fc_catalogue no_catalogue = {0};
+    const struct fc_catalogue no_catalogue = {};
     struct import import = {.cli = cli,
                             .saved = saved,
                             .report = {.publisher = plan.publisher,
@@ -217,7 +217,7 @@ enum fc_exit fc_saved_list_import(struct fc_cli *cli, struct fc_saved_list *save
                                        .list = &saved->list,
                                        .name = saved->path,
                                        .dry_run = plan.dry_run}};
-    struct fc_error error = {0};
+    struct fc_error error = {};
     plan.deleted = &import.report.deleted;
     plan.ctx = &import;
     plan.fault = keep_fault;

@@ -45,7 +45,7 @@ static void print_problem(void *ctx, const char *path, const struct fc_sheet_pro
                     problem->warning && !problem->note ? "warning: " : "", problem->message);
     if (!problem->warning)
         fc_faults_keep(&output->faults, output->cli, place, problem->message);
-    fc_json_object(output->problems, NULL);
+    fc_json_object(output->problems, nullptr);
     fc_json_text(output->problems, "file", path);
     fc_sheet_problem_json(output->problems, problem);
     fc_json_end(output->problems);
@@ -81,14 +81,14 @@ static void print_change(void *ctx, const char *change, const struct fc_sheet_of
         }
         (void)puts(offer->field_count > 0 ? ")" : "");
     } else if (output->change_count++ < LISTED_MAX) {
-        fc_json_object(output->changes, NULL);
+        fc_json_object(output->changes, nullptr);
         fc_json_text(output->changes, "change", change);
         fc_json_text(output->changes, "key", offer->key);
         fc_json_text(output->changes, "title", offer->title);
         fc_json_uint(output->changes, "row", offer->row);
         fc_json_array(output->changes, "fields");
         for (size_t i = 0; i < offer->field_count; i++)
-            fc_json_text(output->changes, NULL, offer->fields[i]);
+            fc_json_text(output->changes, nullptr, offer->fields[i]);
         fc_json_end(output->changes);
         fc_json_end(output->changes);
     }
@@ -97,7 +97,7 @@ static void print_change(void *ctx, const char *change, const struct fc_sheet_of
 /* Closes the open array `list`, and copies it into `json` as the member `name`. */
 static void embed_list(struct fc_json *json, const char *name, struct fc_json *list)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     fc_json_end(list);
     if (fc_json_write(list, &text) == FC_OK)
         fc_json_embed(json, name, fc_buf_span(&text));
@@ -107,7 +107,7 @@ static void embed_list(struct fc_json *json, const char *name, struct fc_json *l
 static enum fc_exit print_json(struct output *output, const char *version)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_hash(json, "participant", &output->publisher->participant);
     fc_json_text(json, "name", output->publisher->name);
     fc_json_text(json, "version", version);
@@ -177,7 +177,7 @@ static enum fc_exit print_summary(struct output *output)
     const struct fc_harvest_counts *counts = &output->result.counts;
     char text[FC_VERSION_TEXT_BYTES], skipped[32] = "";
     const char *version =
-        output->publisher->version ? fc_version_text(output->publisher->version, text) : NULL;
+        output->publisher->version ? fc_version_text(output->publisher->version, text) : nullptr;
     enum fc_exit status = FC_EXIT_OK;
     if (output->cli->json)
         status = print_json(output, version);
@@ -220,7 +220,7 @@ static enum fc_exit report_outcome(struct output *output, const char *path, enum
     case FC_SHEET_READ:
         break;
     case FC_SHEET_UNREADABLE:
-        if (cli->json && print_json(output, NULL) != FC_EXIT_OK)
+        if (cli->json && print_json(output, nullptr) != FC_EXIT_OK)
             return cli->status;
         return FC_EXIT_USAGE;
     case FC_SHEET_NEEDS_AUDIENCE:
@@ -245,8 +245,8 @@ enum fc_exit fc_sheet_import_print(struct fc_cli *cli, struct fc_sheet_import im
                             .publisher = import.plan->publisher,
                             .problems = fc_json_create(),
                             .changes = fc_json_create()};
-    fc_json_array(output.problems, NULL);
-    fc_json_array(output.changes, NULL);
+    fc_json_array(output.problems, nullptr);
+    fc_json_array(output.changes, nullptr);
 
     import.ctx = &output;
     import.problem = print_problem;

@@ -84,7 +84,7 @@ static void put_sets(const struct fc_oai_sets *sets, struct fc_json *json)
         return;
     fc_json_array(json, "sets");
     for (size_t i = 0; i < sets->count; i++) {
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "set", sets->list[i].spec);
         fc_json_text(json, "name", sets->list[i].name);
         fc_json_end(json);
@@ -104,12 +104,13 @@ static enum fc_exit print_check(struct preview *preview, const struct fc_downloa
         !download->crawl.missing[0] && !download->list.lacks_pages && preview->entries > 0;
     if (cli->json) {
         struct fc_json *json = fc_json_create();
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "catalogue", download->url);
         fc_json_uint(json, "pages", download->crawl.count);
         fc_json_uint(json, "bytes", download->crawl.bytes);
         fc_json_uint(json, "entries", preview->entries);
-        fc_json_text(json, "missing", download->crawl.missing[0] ? download->crawl.missing : NULL);
+        fc_json_text(json, "missing",
+                     download->crawl.missing[0] ? download->crawl.missing : nullptr);
         fc_faults_json(json, &preview->faults, "entry");
         fc_rdf_diagnostics_json(json, diagnostics);
         put_sets(&preview->sets, json);
@@ -126,7 +127,7 @@ static enum fc_exit print_check(struct preview *preview, const struct fc_downloa
            fc_cli_entries(preview->entries), download->crawl.count,
            download->crawl.count == 1 ? "" : "s", download->crawl.bytes);
     (void)fflush(stdout);
-    fc_faults_print(&preview->faults, NULL);
+    fc_faults_print(&preview->faults, nullptr);
     fc_rdf_diagnostics_print(diagnostics, !cli->quiet);
     if (download->list.settings.mapping)
         fc_cli_note(cli, "it is read with the mapping %s", download->list.settings.mapping);
@@ -306,9 +307,9 @@ static enum fc_err connect_as(void *cli, const char *as, struct fc_publisher *ou
 enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
                                struct fc_harvest_options options)
 {
-    struct fc_source_run *run = NULL;
+    struct fc_source_run *run = nullptr;
     struct fc_harvest_result result;
-    char *contexts = NULL;
+    char *contexts = nullptr;
     options.reporter = fc_cli_reporter(cli);
     options.ctx = cli;
     options.connect = connect_as;
@@ -329,7 +330,7 @@ enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
     /* A failure is ignored, because the harvest also works without local contexts. */
     (void)!fc_context_folder(cli, &contexts);
     /* Cache the passphrase, because a harvest may open the feed key more than once. */
-    struct fc_buf passphrase = {0};
+    struct fc_buf passphrase = {};
     fc_passphrase_keep(cli, &passphrase);
     err = fc_source_run_harvest(run, contexts, &result);
     fc_passphrase_forget(cli);

@@ -17,7 +17,7 @@ static void count_context(struct fc_named_contexts *contexts, const struct fc_js
             return;
         }
     char *copy =
-        contexts->count < FC_NAMED_CONTEXTS_MAX ? (char *)fc_span_dup(address->text) : NULL;
+        contexts->count < FC_NAMED_CONTEXTS_MAX ? (char *)fc_span_dup(address->text) : nullptr;
     if (copy) {
         contexts->named[contexts->count].address = copy;
         contexts->named[contexts->count++].documents = 1;
@@ -26,11 +26,11 @@ static void count_context(struct fc_named_contexts *contexts, const struct fc_js
 
 void fc_named_contexts_note(struct fc_named_contexts *contexts, struct fc_span document)
 {
-    const struct fc_json_view *root, *context = NULL;
-    struct fc_arena arena = {0};
+    const struct fc_json_view *root, *context = nullptr;
+    struct fc_arena arena = {};
     if (fc_span_begins(document, fc_span_str("{\"@context\":{")))
         return; /* an inline context, as in every imported document */
-    if (fc_json_view_read(&arena, document, NULL, &root, NULL) == FC_OK)
+    if (fc_json_view_read(&arena, document, nullptr, &root, nullptr) == FC_OK)
         context = fc_json_view_get(root, "@context");
     if (context && context->kind == FC_JSON_ARRAY)
         for (const struct fc_json_view *item = context->first; item; item = item->next)
@@ -43,14 +43,14 @@ void fc_named_contexts_note(struct fc_named_contexts *contexts, struct fc_span d
 void fc_named_contexts_tell(const struct fc_named_contexts *contexts, struct fc_cli *cli,
                             struct fc_client *client, const struct fc_hash *participant)
 {
-    char *folder = NULL;
+    char *folder = nullptr;
     if (contexts->count == 0 || fc_context_folder(cli, &folder) != FC_OK)
         return;
     const struct fc_contexts known = {folder, fc_context_entry, client, *participant};
     for (size_t i = 0; i < contexts->count; i++) {
         const char *address = contexts->named[i].address;
         uint64_t count = contexts->named[i].documents;
-        struct fc_buf text = {0};
+        struct fc_buf text = {};
         if (fc_contexts_find(&known, fc_span_str(address), &text) == FC_E_MISSING)
             fc_cli_note(
                 cli,

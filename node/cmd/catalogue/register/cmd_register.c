@@ -15,7 +15,7 @@
 
 /* The subcommands. The tables `verbs` and `forms` follow this order. */
 enum verb { IMPORT, WITHDRAW, ACCEPT, LIST };
-static const char *const verbs[] = {"import", "withdraw", "accept", "list", NULL};
+static const char *const verbs[] = {"import", "withdraw", "accept", "list", nullptr};
 
 struct input {
     struct fc_publisher_options key;
@@ -32,9 +32,9 @@ struct input {
 static const struct fc_option options[] = {
     {"scheme", 0, "CODE", "With import: the scheme of the whole sheet, such as secnumcloud",
      FC_TEXT(scheme)},
-    {"dry-run", 'n', NULL, "With import: show what would change, and publish nothing",
+    {"dry-run", 'n', nullptr, "With import: show what would change, and publish nothing",
      FC_FLAG(dry_run)},
-    {"complete", 0, NULL,
+    {"complete", 0, nullptr,
      "With import: the sheet is the whole register, so end the published rows that are not in it",
      FC_FLAG(is_complete)},
     {"max-delete", 0, "N|N%",
@@ -49,10 +49,10 @@ static const struct fc_option options[] = {
      FC_TEXT(sheet.encoding)},
     {"out", 'o', "FILE", "With list: write the rows to this .csv or .xlsx file", FC_TEXT(out)},
     {"for", 0, "GROUP", "Refused: a register cannot be restricted to a group", FC_TEXT(group)},
-    {"public", 0, NULL, "Has no effect: a register is always public", FC_FLAG(is_public)},
+    {"public", 0, nullptr, "Has no effect: a register is always public", FC_FLAG(is_public)},
     FC_PUBLISHER_OPTIONS,
-    FC_ARGUMENT(verb_name, NULL),
-    FC_ARGUMENTS(arguments, argument_count, NULL),
+    FC_ARGUMENT(verb_name, nullptr),
+    FC_ARGUMENTS(arguments, argument_count, nullptr),
     {0}};
 
 static void check_sheet_options(struct argp_state *state, struct input *input)
@@ -62,7 +62,7 @@ static void check_sheet_options(struct argp_state *state, struct input *input)
         argp_error(state, "--scheme, --dry-run, --dates and --encoding go with import");
     if (input->verb != IMPORT && (input->is_complete || input->list.map))
         argp_error(state, "--complete and --map go with import");
-    input->limit.limited = input->max_delete != NULL;
+    input->limit.limited = input->max_delete != nullptr;
     if (input->max_delete &&
         (!input->is_complete || fc_number_share(input->max_delete, &input->limit.deletes_max,
                                                 &input->limit.percent) != FC_OK))
@@ -131,7 +131,7 @@ static enum fc_exit print_update(struct fc_cli *cli, const struct fc_row_update 
 {
     const struct fc_publisher *publisher = update->publisher;
     char text[FC_VERSION_TEXT_BYTES];
-    const char *version = publisher->version ? fc_version_text(publisher->version, text) : NULL;
+    const char *version = publisher->version ? fc_version_text(publisher->version, text) : nullptr;
     if (!cli->json) {
         printf("%s: %" PRIu64 " %s, %" PRIu64 " unchanged, %" PRIu64 " failed%s%s\n",
                publisher->name, update->changed, outcome, update->unchanged,
@@ -141,7 +141,7 @@ static enum fc_exit print_update(struct fc_cli *cli, const struct fc_row_update 
     }
 
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_hash(json, "participant", &publisher->participant);
     fc_json_text(json, "version", version);
     fc_json_uint(json, outcome, update->changed);
@@ -184,7 +184,8 @@ static enum fc_exit change_register(struct fc_cli *cli, struct fc_publisher *pub
     const struct fc_register_import import = {.publisher = publisher,
                                               .options = input->sheet,
                                               .dry_run = input->dry_run,
-                                              .limit = input->is_complete ? &input->limit : NULL};
+                                              .limit =
+                                                  input->is_complete ? &input->limit : nullptr};
     const enum fc_err err = fc_audience_choose(publisher, &(struct fc_audience){.is_public = true});
     if (err != FC_OK)
         return fc_client_fail(cli, publisher->client, err, "audience");
@@ -231,7 +232,7 @@ const struct fc_command fc_command_register = {
     .example = "fedcat register import qualified.xlsx --scheme secnumcloud",
     .options = options,
     .check = check,
-    .input = &(struct input){.verb_name = NULL},
+    .input = &(struct input){.verb_name = nullptr},
     .work = run_subcommand,
     .run = fc_client_run_command,
 };

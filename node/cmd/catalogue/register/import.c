@@ -51,7 +51,7 @@ static void on_problem(void *ctx, const struct fc_sheet_problem *problem)
     if (output->cli->json) {
         if (!problem->warning)
             fc_faults_keep(&output->faults, output->cli, place, problem->message);
-        fc_json_object(output->problems, NULL);
+        fc_json_object(output->problems, nullptr);
         fc_sheet_problem_json(output->problems, problem);
         fc_json_end(output->problems);
     } else if (!problem->note || !output->cli->quiet) {
@@ -66,8 +66,8 @@ static void on_line(void *ctx, const struct fc_register_line *line, enum fc_regi
     struct output *output = ctx;
     output->changes[change]++;
     if (output->cli->json) {
-        fc_json_object(output->rows, NULL);
-        fc_json_text(output->rows, "worksheet", line->worksheet[0] ? line->worksheet : NULL);
+        fc_json_object(output->rows, nullptr);
+        fc_json_text(output->rows, "worksheet", line->worksheet[0] ? line->worksheet : nullptr);
         fc_json_uint(output->rows, "row", line->number);
         fc_json_text(output->rows, "key", line->row.key);
         fc_json_text(output->rows, "change", change_names[change]);
@@ -82,22 +82,22 @@ static void on_line(void *ctx, const struct fc_register_line *line, enum fc_regi
 static void on_absent(void *ctx, const struct fc_own_row *own)
 {
     const struct output *output = ctx;
-    fc_json_text(output->absent, NULL, own->row.key);
+    fc_json_text(output->absent, nullptr, own->row.key);
     if (!output->cli->json && output->import->limit && output->import->dry_run)
         fc_register_print_row("absent", &own->row);
 }
 
 static struct fc_json *begin_list(const struct fc_cli *cli)
 {
-    struct fc_json *list = cli->json ? fc_json_create() : NULL;
-    fc_json_array(list, NULL);
+    struct fc_json *list = cli->json ? fc_json_create() : nullptr;
+    fc_json_array(list, nullptr);
     return list;
 }
 
 /* Closes the open array `list`, and copies it into `json` as the member `name`. */
 static void embed_list(struct fc_json *json, const char *name, struct fc_json *list)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     fc_json_end(list);
     if (fc_json_write(list, &text) == FC_OK)
         fc_json_made(json, name, fc_buf_span(&text));
@@ -108,7 +108,7 @@ static enum fc_exit print_json(const struct output *output, const char *version)
 {
     const struct fc_publisher *publisher = output->import->publisher;
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_hash(json, "participant", &publisher->participant);
     fc_json_text(json, "name", publisher->name);
     fc_json_text(json, "version", version);
@@ -159,7 +159,7 @@ static enum fc_exit print_summary(const struct output *output)
     const struct fc_publisher *publisher = output->import->publisher;
     const uint64_t *changes = output->changes;
     char text[FC_VERSION_TEXT_BYTES];
-    const char *version = publisher->version ? fc_version_text(publisher->version, text) : NULL;
+    const char *version = publisher->version ? fc_version_text(publisher->version, text) : nullptr;
     if (!output->cli->json)
         printf("%s: %s%" PRIu64 " new, %" PRIu64 " changed, %" PRIu64 " unchanged, %" PRIu64
                " failed%s%s\n",
@@ -223,7 +223,7 @@ static enum fc_exit import_and_report(struct fc_cli *cli, const char *path,
     else if (!unreadable)
         status = fc_client_fail(cli, import->publisher->client, err, "stopped");
 
-    import->options.ctx = NULL;
+    import->options.ctx = nullptr;
     fc_faults_finish(&output.faults);
     fc_json_destroy(output.problems);
     fc_json_destroy(output.rows);
@@ -236,10 +236,10 @@ static enum fc_exit import_and_report(struct fc_cli *cli, const char *path,
 static void read_section(struct fc_client *client, const struct fc_hash *manifest,
                          struct fc_issuers *issuers)
 {
-    struct fc_buf data = {0};
+    struct fc_buf data = {};
     if (fc_client_section(client, manifest, &data) != FC_OK)
         issuers->state = FC_ISSUERS_UNAVAILABLE;
-    else if (fc_issuers_parse(fc_buf_span(&data), issuers, NULL) != FC_OK)
+    else if (fc_issuers_parse(fc_buf_span(&data), issuers, nullptr) != FC_OK)
         issuers->state = FC_ISSUERS_MALFORMED;
     fc_buf_finish(&data);
 }
@@ -249,7 +249,7 @@ static enum fc_exit read_issuers(struct fc_cli *cli, struct fc_client *client,
                                  struct fc_issuers *issuers)
 {
     const struct fc_hash name = fc_key_hash(fc_span_str(FC_ISSUERS_SECTION));
-    struct fc_ledger *ledger = NULL;
+    struct fc_ledger *ledger = nullptr;
     const enum fc_exit status = fc_governance_from(cli, client, &ledger);
     if (status != FC_EXIT_OK)
         return status;
@@ -270,9 +270,9 @@ static enum fc_exit read_issuers(struct fc_cli *cli, struct fc_client *client,
 static enum fc_exit apply_mapping(struct fc_cli *cli, const char *path, struct fc_span bytes,
                                   struct fc_price_list *list)
 {
-    const struct fc_mapping *shipped = NULL;
-    struct fc_error error = {0};
-    struct fc_buf json = {0};
+    const struct fc_mapping *shipped = nullptr;
+    struct fc_error error = {};
+    struct fc_buf json = {};
     enum fc_err err =
         list->settings.mapping ? FC_OK : fc_mapping_recognise(bytes, &shipped, &error);
     if (shipped)
@@ -285,7 +285,7 @@ static enum fc_exit apply_mapping(struct fc_cli *cli, const char *path, struct f
         err = fc_price_list_add(list, "", fc_buf_span(&json), &error);
     fc_buf_finish(&json);
     if (err == FC_OK)
-        err = fc_mapped_list_read(list, true, NULL, &error);
+        err = fc_mapped_list_read(list, true, nullptr, &error);
     if (err == FC_OK)
         return FC_EXIT_OK;
     if (!error.text[0])
@@ -298,10 +298,10 @@ enum fc_exit fc_register_run_import(struct fc_cli *cli, const char *path,
                                     const struct fc_list_options *list_options,
                                     struct fc_register_import import)
 {
-    struct fc_issuers issuers = {0};
-    struct fc_list_mapping_file mapping = {0};
-    struct fc_price_list list = {0};
-    struct fc_buf file = {0};
+    struct fc_issuers issuers = {};
+    struct fc_list_mapping_file mapping = {};
+    struct fc_price_list list = {};
+    struct fc_buf file = {};
     const enum fc_err err = fc_file_read(path, FC_WORKBOOK_BYTES_MAX, &file);
     enum fc_exit status = err == FC_OK
                               ? fc_list_options_apply(cli, list_options, &mapping, &list.settings)
@@ -319,7 +319,7 @@ enum fc_exit fc_register_run_import(struct fc_cli *cli, const char *path,
     if (list.is_register)
         import.options.encoding = "utf-8";
     if (status == FC_EXIT_OK)
-        status = import_and_report(cli, path, list.is_register ? &list : NULL, &import);
+        status = import_and_report(cli, path, list.is_register ? &list : nullptr, &import);
     fc_issuers_finish(&issuers);
     fc_price_list_finish(&list);
     fc_buf_finish(&mapping.program);

@@ -23,7 +23,7 @@ void fc_register_print_row(const char *label, const struct fc_register_row *row)
 {
     printf("%-13s", label);
     print_field(" ", row->key);
-    print_field("  ", row->scheme ? row->scheme->name : NULL);
+    print_field("  ", row->scheme ? row->scheme->name : nullptr);
     print_field("  ", row->holder_name);
     print_field(": ", row->service);
     print_field("  no. ", row->number);
@@ -38,7 +38,7 @@ static void put_edited_offers(struct fc_json *json, const struct fc_own_row *own
     fc_json_array(json, "edited_offers");
     for (uint32_t i = 0; i < own->row.offer_count; i++)
         if (fc_own_row_offer_was_edited(own, i))
-            fc_json_text(json, NULL, own->row.offers[i].key);
+            fc_json_text(json, nullptr, own->row.offers[i].key);
     fc_json_end(json);
 }
 
@@ -46,12 +46,12 @@ static void put_fields(struct fc_json *json, const struct fc_own_row *own)
 {
     const struct fc_register_row *row = &own->row;
     fc_json_text(json, "scheme", row->scheme->code);
-    fc_json_text(json, "holder", fc_hash_is_zero(&own->member) ? NULL : fc_hex_of(&own->member));
+    fc_json_text(json, "holder", fc_hash_is_zero(&own->member) ? nullptr : fc_hex_of(&own->member));
     fc_json_text(json, "holder_name", row->holder_name);
     fc_json_text(json, "service", row->service);
     fc_json_array(json, "offers");
     for (uint32_t i = 0; i < row->offer_count; i++)
-        fc_json_text(json, NULL, row->offers[i].key);
+        fc_json_text(json, nullptr, row->offers[i].key);
     fc_json_end(json);
     fc_json_text(json, "valid_from", row->valid_from);
     fc_json_text(json, "valid_until", row->valid_until);
@@ -60,7 +60,7 @@ static void put_fields(struct fc_json *json, const struct fc_own_row *own)
     fc_json_text(json, "url", row->url);
     fc_json_array(json, "company_numbers");
     for (uint32_t i = 0; i < row->company_numbers.count; i++)
-        fc_json_text(json, NULL, row->company_numbers.items[i]);
+        fc_json_text(json, nullptr, row->company_numbers.items[i]);
     fc_json_end(json);
     fc_json_text(json, "website", row->website);
     fc_json_text(json, "list", row->list);
@@ -72,12 +72,12 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct fc_hash *partici
 {
     const uint64_t now_ms = fc_clock_wall_ms();
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_hash(json, "participant", participant);
     fc_json_array(json, "rows");
     for (size_t i = 0; i < rows->count; i++) {
         const struct fc_own_row *own = &rows->items[i];
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "key", own->row.key);
         fc_json_text(json, "state", fc_own_row_state_name(fc_own_row_state(own, now_ms)));
         if (own->readable)
@@ -153,13 +153,13 @@ static enum fc_exit write_sheet(struct fc_cli *cli, struct fc_client *client,
     (void)fc_export_sheet_format(path, &format);
     /* Without a separator, the writer produces XLSX. */
     struct fc_table_writer writer = {.separator = format == FC_SHEET_CSV ? ',' : 0};
-    struct fc_buf file = {0};
+    struct fc_buf file = {};
     enum fc_err err = write_rows(cli, client, rows, &writer);
     const enum fc_err end_err = fc_table_writer_end(&writer, FC_REGISTER_COLUMNS, &file);
     if (err == FC_OK)
         err = end_err;
     if (err == FC_OK)
-        err = fc_output_write(cli, NULL, path, fc_buf_span(&file), SHEET_MODE);
+        err = fc_output_write(cli, nullptr, path, fc_buf_span(&file), SHEET_MODE);
     fc_buf_finish(&file);
     if (err == FC_OK)
         return FC_EXIT_OK;

@@ -138,7 +138,7 @@ static const struct fc_certificate *old_certificate(const struct applying *apply
 {
     struct fc_participant member;
     if (fc_ledger_participant(applying->move->origin.ledger, participant, &member) != FC_OK)
-        return NULL;
+        return nullptr;
     return &member.certificate->certificate;
 }
 
@@ -173,8 +173,8 @@ static enum fc_exit load_new_home(struct applying *applying)
 {
     fc_config_free(applying->config);
     fc_ledger_destroy(applying->ledger);
-    applying->config = NULL;
-    applying->ledger = NULL;
+    applying->config = nullptr;
+    applying->ledger = nullptr;
     if (fc_cli_config(applying->cli, &applying->config) != FC_OK)
         return applying->cli->status;
     const struct fc_home *home = &applying->cli->home;
@@ -191,7 +191,7 @@ static enum fc_exit load_new_home(struct applying *applying)
  * it is admitted. Its pair must name the newest all the same. */
 static const struct fc_held *newest_charter(const struct fc_ledger *ledger)
 {
-    const struct fc_held *newest = fc_ledger_charter(ledger, NULL);
+    const struct fc_held *newest = fc_ledger_charter(ledger, nullptr);
     for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
         const struct fc_held *held = fc_ledger_record_at(ledger, i);
         if (held->record.type == FC_RECORD_CHARTER &&
@@ -205,7 +205,7 @@ static const struct fc_held *newest_charter(const struct fc_ledger *ledger)
 static const struct fc_held *current_charter(const struct applying *applying)
 {
     if (home_is_member_node(applying))
-        return fc_ledger_charter(applying->ledger, NULL);
+        return fc_ledger_charter(applying->ledger, nullptr);
     return newest_charter(applying->ledger);
 }
 
@@ -220,7 +220,7 @@ static void choose_key_name(const struct applying *applying, const struct fc_cer
                        applying->config->operator_name);
         return;
     }
-    fc_hosted_key(given_or_old(NULL, first->url, url), mover->key_name);
+    fc_hosted_key(given_or_old(nullptr, first->url, url), mover->key_name);
     if (!fc_home_name_fits(mover->key_name) ||
         fc_identity_has_key(&applying->cli->home, "feed", mover->key_name))
         fc_hex(mover->id.b, KEY_NAME_ID_BYTES, mover->key_name);
@@ -264,12 +264,12 @@ static struct fc_certificate draft_certificate(const struct applying *applying,
 static enum fc_err append_certificate(const struct fc_certificate *certificate,
                                       const struct fc_sign_key *key, struct fc_buf *out)
 {
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     enum fc_err err = fc_certificate_body(certificate, &body);
     if (err == FC_OK && key)
         err = fc_record_sign(FC_RECORD_CERTIFICATE, fc_buf_span(&body), key, out);
     else if (err == FC_OK)
-        err = fc_record_write(FC_RECORD_CERTIFICATE, fc_buf_span(&body), NULL, 0, out);
+        err = fc_record_write(FC_RECORD_CERTIFICATE, fc_buf_span(&body), nullptr, 0, out);
     fc_buf_finish(&body);
     return err;
 }
@@ -302,7 +302,7 @@ static enum fc_exit sign_pair(struct applying *applying, const struct fc_owner *
                               struct fc_mover *mover, bool runs_node)
 {
     struct fc_cli *cli = applying->cli;
-    struct fc_keyfile feed_key = {0};
+    struct fc_keyfile feed_key = {};
     struct fc_key public_key;
     const struct fc_certificate first = draft_certificate(applying, mover, runs_node);
     if (!mover->key_name[0])
@@ -315,7 +315,7 @@ static enum fc_exit sign_pair(struct applying *applying, const struct fc_owner *
         return status;
 
     const struct fc_certificate recovery = fc_pair_recovery(&first, &public_key);
-    enum fc_err err = append_certificate(&first, NULL, &applying->new_contents);
+    enum fc_err err = append_certificate(&first, nullptr, &applying->new_contents);
     if (err == FC_OK)
         err = append_certificate(&recovery, &owner->recovery.sign, &applying->new_contents);
     if (err == FC_OK)
@@ -432,7 +432,7 @@ static enum fc_exit write_pairs(struct applying *applying, const struct fc_owner
     if (err != FC_OK)
         return fc_cli_fail(applying->cli, err, "%s/%s", applying->cli->home.path, application_file);
     fc_record_file_finish(&applying->saved);
-    applying->saved = (struct fc_record_file){0};
+    applying->saved = (struct fc_record_file){};
     return read_saved_pairs(applying);
 }
 
@@ -441,7 +441,7 @@ static enum fc_exit write_pairs(struct applying *applying, const struct fc_owner
 /* The running node may have got there first, or have signed a newer descriptor of its own. */
 static enum fc_exit submit_to_own_node(struct fc_cli *cli, struct fc_span records)
 {
-    struct fc_client *client = NULL;
+    struct fc_client *client = nullptr;
     struct fc_unpack in;
     struct fc_hash hash;
     enum fc_exit status = FC_EXIT_OK;
@@ -462,7 +462,7 @@ static enum fc_exit submit_to_own_node(struct fc_cli *cli, struct fc_span record
 static enum fc_exit submit_continuations(struct applying *applying)
 {
     struct fc_cli *cli = applying->cli;
-    struct fc_buf due = {0};
+    struct fc_buf due = {};
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < applying->saved.count && err == FC_OK; i++) {
         struct pair pair;
@@ -489,7 +489,7 @@ static const char *accepting_url(const struct fc_join_request *join)
     for (size_t i = 0; i < join->count; i++)
         if (join->addresses[i].kind == FC_JOIN_URL && join->addresses[i].status == FC_EXIT_OK)
             return join->addresses[i].text;
-    return NULL;
+    return nullptr;
 }
 
 /* A refusal is no failure, because the file serves as well. Nodes of earlier releases refuse every
@@ -537,7 +537,7 @@ static enum fc_exit enter_federation(struct applying *applying, struct fc_join_r
         status = read_saved_pairs(applying);
     /* A folder with a single key says whose it is. */
     if (status == FC_EXIT_OK && owners->count > 1)
-        fc_owners_leave_out(applying->cli, owners, is_unnamed_guest, applying, NULL);
+        fc_owners_leave_out(applying->cli, owners, is_unnamed_guest, applying, nullptr);
     if (status == FC_EXIT_OK)
         status = choose_operator(applying, owners);
     if (status == FC_EXIT_OK && applying->new_operator)
@@ -551,7 +551,7 @@ static enum fc_exit enter_federation(struct applying *applying, struct fc_join_r
         status = fc_join_enter(join);
     if (status == FC_EXIT_OK)
         status = load_new_home(applying);
-    if (status != FC_EXIT_OK || (applying->ledger && fc_ledger_charter(applying->ledger, NULL)))
+    if (status != FC_EXIT_OK || (applying->ledger && fc_ledger_charter(applying->ledger, nullptr)))
         return status;
     fc_cli_warn(applying->cli,
                 "%s gives no charter, which the applications need: add a member's "

@@ -23,7 +23,7 @@ static const struct fc_option options[] = {
      "The recovery key of a participant who moves, or a folder from fedcat key export. A hosted "
      "participant moves only if its own key file is named (may be repeated)",
      FC_TEXTS(key_places, key_place_count)},
-    {"new-audience", 0, NULL,
+    {"new-audience", 0, nullptr,
      "Also copy what was meant only for the old federation's members, although the new "
      "federation's members can then read it. This covers offers and sources that are restricted to "
      "all members, and the entries of a private federation",
@@ -39,7 +39,7 @@ static const struct fc_option options[] = {
      FC_TEXT(federation)},
     FC_JOIN_CHARTER_OPTION(charter),
     FC_OPERATOR_DETAIL_OPTIONS,
-    FC_ARGUMENTS(addresses, count, NULL),
+    FC_ARGUMENTS(addresses, count, nullptr),
     {0}};
 
 static void check(struct argp_state *state)
@@ -70,7 +70,7 @@ static enum fc_exit check_other_federation(const struct fc_move *move,
 static enum fc_exit apply(struct fc_move *move, struct input *input)
 {
     struct fc_cli *cli = move->cli;
-    struct fc_owners owners = {0};
+    struct fc_owners owners = {};
     struct fc_join_request join;
     struct fc_ask ask;
     fc_ask_begin(&ask, cli);
@@ -101,7 +101,7 @@ static enum fc_exit find_new_member(struct fc_move *move, struct fc_client *clie
                                     const struct input *input)
 {
     struct fc_cli *cli = move->cli;
-    struct fc_ledger *ledger = NULL;
+    struct fc_ledger *ledger = nullptr;
     struct fc_hash old_id;
     if (fc_client_find_participant(&move->origin.cli, move->origin.client, input->participant,
                                    &old_id) != FC_OK)
@@ -124,7 +124,7 @@ static enum fc_exit find_new_member(struct fc_move *move, struct fc_client *clie
 
 static enum fc_exit copy_all(struct fc_move *move, const struct input *input)
 {
-    struct fc_client *client = NULL;
+    struct fc_client *client = nullptr;
     if (fc_client_open(move->cli, &client) != FC_OK)
         return move->cli->status;
     enum fc_exit status = FC_EXIT_OK;
@@ -147,7 +147,7 @@ static bool is_same_folder(const char *one, const char *other)
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
-    struct input input = {0};
+    struct input input = {};
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status != FC_EXIT_OK)
         return status;
@@ -161,7 +161,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
                            .key_place_count = input.key_place_count,
                            .accepts_new_audience = input.accepts_new_audience,
                            .left = fc_json_create()};
-    fc_json_array(move.left, NULL);
+    fc_json_array(move.left, nullptr);
     status = fc_origin_open(cli, input.from, &move.origin);
     if (status == FC_EXIT_OK && !input.participant)
         status = apply(&move, &input);

@@ -73,7 +73,7 @@ static enum fc_err copy_entries(struct fc_copy *copy)
     const size_t left_before = copy->left_count;
     if (fc_copy_is_done(copy, entries_step, ""))
         return FC_OK;
-    enum fc_err err = fc_copy_begin(copy, NULL);
+    enum fc_err err = fc_copy_begin(copy, nullptr);
     if (err == FC_OK)
         err = fc_client_documents(copy->move->origin.client, &wanted);
     err = fc_copy_end(copy, err, &copy->mover->counts.entries);

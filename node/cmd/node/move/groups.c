@@ -72,7 +72,7 @@ static enum fc_err copy_from_old_home(const struct fc_copy *copy)
         has_reading_key(home, id, &published))
         return FC_OK;
 
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     char *from = fc_reading_key_path(&origin->cli.home, id, &published);
     char *to = fc_reading_key_path(home, id, &published);
     enum fc_err err = from && to ? fc_file_read(from, 4096, &text) : FC_E_NOMEM;
@@ -103,7 +103,7 @@ static enum fc_err send_action(struct fc_publisher *publisher, const struct fc_a
 {
     uint32_t changed;
     publisher->audience = *action;
-    return fc_publisher_send(publisher, NULL, 0, NULL, 0, &changed);
+    return fc_publisher_send(publisher, nullptr, 0, nullptr, 0, &changed);
 }
 
 /* The key is kept because other providers' groups list it. One that has joined anew is in none. */
@@ -143,7 +143,7 @@ struct old_groups {
 
 static enum fc_err list_groups(const struct fc_copy *copy, struct old_groups *groups)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     struct fc_unpack in;
     fc_pack_array(&arguments, 1);
     fc_message_put_hash(&arguments, &copy->mover->old_id);
@@ -157,7 +157,7 @@ static enum fc_err list_groups(const struct fc_copy *copy, struct old_groups *gr
         if (in.err != FC_OK || !fc_list_room_of(groups->list, groups->count))
             return in.err != FC_OK ? in.err : FC_E_NOMEM;
         struct old_group *group = &groups->list[groups->count++];
-        *group = (struct old_group){0};
+        *group = (struct old_group){};
         memcpy(group->name, name.data, name.len);
     }
     return fc_unpack_end(&in);
@@ -218,7 +218,7 @@ static enum fc_err read_old_groups(struct fc_copy *copy, struct old_groups *grou
 static enum fc_err list_members(const struct fc_copy *copy, const char *group, struct fc_buf *out)
 {
     struct fc_client *client = copy->move->origin.client;
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     struct fc_unpack in;
     uint64_t key_count;
     fc_group_members_pack_request(&copy->mover->old_id, fc_span_str(group), &arguments);
@@ -226,7 +226,7 @@ static enum fc_err list_members(const struct fc_copy *copy, const char *group, s
     if (err != FC_OK)
         return err;
 
-    struct fc_buf answer = fc_client_swap_answer(client, (struct fc_buf){0}); /* `in` reads it */
+    struct fc_buf answer = fc_client_swap_answer(client, (struct fc_buf){}); /* `in` reads it */
     for (uint32_t left = fc_group_members_begin(&in, &key_count); left > 0 && err == FC_OK;
          left--) {
         const struct fc_group_member member = fc_group_members_next(&in);
@@ -255,7 +255,7 @@ static void name_absent_members(struct fc_copy *copy, const char *group, struct 
  * after a restore. That mark is set first, in case of an interruption. */
 static enum fc_err create_group(struct fc_copy *copy, const char *name)
 {
-    struct fc_buf members = {0};
+    struct fc_buf members = {};
     enum fc_err err = list_members(copy, name, &members);
     if (err == FC_OK && copy->publisher && copy->move->origin.is_backup)
         err = fc_mark_set(&copy->move->cli->home, FC_MARK_UNCONFIRMED, copy->mover->id.b);
@@ -315,7 +315,7 @@ static enum fc_err copy_offer(void *ctx, const struct fc_own_offer *offer)
 /* The new feed's history names a deleted offer by the key of its encrypted entry. */
 static enum fc_err add_offers(struct fc_copy *copy, const struct fc_harvest_keys *offers)
 {
-    struct fc_buf encrypted = {0};
+    struct fc_buf encrypted = {};
     enum fc_err err = FC_OK;
     if (copy->publisher)
         err = fc_client_encrypted_keys(copy->publisher->client, &copy->mover->id, offers->list,
@@ -384,7 +384,7 @@ static enum fc_err copy_offers(struct fc_copy *copy, const struct old_group *gro
 
 enum fc_err fc_copy_groups(struct fc_copy *copy)
 {
-    struct old_groups groups = {0};
+    struct old_groups groups = {};
     enum fc_err err = publish_reading_key(copy);
     if (err == FC_OK)
         err = read_old_groups(copy, &groups);

@@ -11,7 +11,7 @@ struct fc_mover *fc_mover_add(struct fc_move *move, const struct fc_hash *old_id
         if (fc_hash_eq(&move->movers[i].old_id, old_id))
             return &move->movers[i];
     if (!fc_list_room_of(move->movers, move->mover_count))
-        return NULL;
+        return nullptr;
 
     struct fc_mover *mover = &move->movers[move->mover_count++];
     *mover = (struct fc_mover){.old_id = *old_id, .id = *old_id};
@@ -26,7 +26,7 @@ struct fc_mover *fc_mover_add(struct fc_move *move, const struct fc_hash *old_id
 bool fc_mover_find_key(const struct fc_home *home, const struct fc_key *key,
                        char name[FC_HOME_NAME_BYTES_MAX + 1])
 {
-    char **names = NULL;
+    char **names = nullptr;
     size_t count = 0;
     bool is_found = false;
     if (fc_home_keys(home, "feed", &names, &count) != FC_OK)

@@ -31,7 +31,7 @@ static enum fc_err add_key(struct fc_origin *origin, const struct fc_key *key, c
 
 static enum fc_err list_keys_of_home(struct fc_origin *origin)
 {
-    char **names = NULL;
+    char **names = nullptr;
     size_t count = 0;
     enum fc_err err = fc_home_keys(&origin->cli.home, "feed", &names, &count);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
@@ -45,13 +45,13 @@ static enum fc_err list_keys_of_home(struct fc_origin *origin)
 /* A backup has no keys, but its inventory lists them. Those of the first releases have none. */
 static enum fc_err list_keys_of_backup(struct fc_origin *origin)
 {
-    struct fc_json_value *inventory = NULL;
+    struct fc_json_value *inventory = nullptr;
     enum fc_err err = fc_state_file_load(fc_home_path(&origin->cli.home, "node.json"),
                                          FC_BACKUP_INVENTORY_BYTES, &inventory);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
     const struct fc_json_value *names = fc_json_get(inventory, "feed_keys"), *name;
-    void *cursor = NULL;
+    void *cursor = nullptr;
     for (const char *hex; err == FC_OK && (hex = fc_json_next(names, &cursor, &name));) {
         struct fc_key key;
         if (fc_cli_key(hex, &key) == FC_OK && fc_json_as_text(name))
@@ -63,7 +63,7 @@ static enum fc_err list_keys_of_backup(struct fc_origin *origin)
 
 static enum fc_exit read_settings(struct fc_origin *origin)
 {
-    struct fc_config *config = NULL;
+    struct fc_config *config = nullptr;
     if (fc_cli_config(&origin->cli, &config) != FC_OK)
         return origin->cli.status;
     (void)snprintf(origin->operator_name, sizeof origin->operator_name, "%s",
@@ -77,10 +77,10 @@ static enum fc_exit read_settings(struct fc_origin *origin)
 /* A running node of an earlier release cannot hand over its status lists. */
 static enum fc_exit check_release(struct fc_origin *origin)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     fc_pack_array(&arguments, 1);
     fc_pack_uint(&arguments, 0);
-    const enum fc_err err = fc_client_call(origin->client, FC_VERB_KEPT_LIST, &arguments, NULL);
+    const enum fc_err err = fc_client_call(origin->client, FC_VERB_KEPT_LIST, &arguments, nullptr);
     if (err != FC_E_FORMAT && err != FC_E_ARG)
         return FC_EXIT_OK;
     fc_cli_warn(&origin->cli,
@@ -92,7 +92,7 @@ static enum fc_exit check_release(struct fc_origin *origin)
 
 enum fc_exit fc_origin_open(const struct fc_cli *cli, const char *path, struct fc_origin *origin)
 {
-    *origin = (struct fc_origin){0};
+    *origin = (struct fc_origin){};
     enum fc_exit status = fc_other_home_open(cli, path, &origin->cli);
     if (status != FC_EXIT_OK)
         return status;
@@ -132,7 +132,7 @@ const struct fc_hash *fc_origin_key_holder(const struct fc_origin *origin, const
     for (size_t i = 0; i < origin->key_count; i++)
         if (strcmp(origin->keys[i].name, name) == 0)
             return &origin->keys[i].participant;
-    return NULL;
+    return nullptr;
 }
 
 static bool is_first(const struct fc_certificate *certificate)
@@ -148,7 +148,7 @@ const struct fc_certificate *fc_origin_first_certificate(const struct fc_origin 
     for (size_t i = 0; (held = fc_ledger_certificate_at(origin->ledger, participant, i)); i++)
         if (is_first(&held->certificate))
             return &held->certificate;
-    return NULL;
+    return nullptr;
 }
 
 /* Only the first recovery key is part of the id. One that governors have set since is no proof. */
@@ -176,7 +176,7 @@ enum fc_exit fc_origin_identify(struct fc_cli *cli, const struct fc_origin *orig
     const size_t given = owners->count;
     for (size_t i = 0; i < owners->count; i++)
         owners->list[i].id = find_owner(origin, &owners->list[i].recovery.public_key);
-    fc_owners_leave_out(cli, owners, is_nobody, NULL,
+    fc_owners_leave_out(cli, owners, is_nobody, nullptr,
                         "no member of the old federation was first admitted with this key");
     return given > 0 && owners->count == 0 ? FC_EXIT_REFUSED : FC_EXIT_OK;
 }

@@ -32,7 +32,7 @@ static void report_leftover(struct fc_move *move, const struct fc_hash *particip
         putchar('\n');
         return;
     }
-    fc_json_object(move->left, NULL);
+    fc_json_object(move->left, nullptr);
     if (participant)
         fc_json_hash(move->left, "participant", participant);
     fc_json_text(move->left, "fate", fate_name);
@@ -168,7 +168,7 @@ static const char *unmet_condition(const struct fc_issuer *issuer, const struct 
         return "it moves too, and the new governors trust it";
     for (uint32_t i = 0; i < trusted->count; i++)
         if (strcmp(trusted->items[i].id, issuer->id) == 0)
-            return NULL;
+            return nullptr;
     return "the new governors trust it: fedcat rules issuer add";
 }
 
@@ -176,10 +176,10 @@ static const char *unmet_condition(const struct fc_issuer *issuer, const struct 
 static void report_untrusted_issuers(struct fc_move *move, struct fc_client *client,
                                      const struct fc_ledger *new_ledger)
 {
-    struct fc_issuers old = {0}, trusted = {0};
+    struct fc_issuers old = {}, trusted = {};
     struct fc_error error;
     if (fc_client_issuers_in_force(move->origin.client, move->origin.ledger, &old, &error) != FC_OK)
-        report_leftover(move, NULL, FC_MOVE_STAYS,
+        report_leftover(move, nullptr, FC_MOVE_STAYS,
                         "attestations, until the new governors trust their issuers");
     if (old.count > 0 && fc_client_issuers_in_force(client, new_ledger, &trusted, &error) != FC_OK)
         trusted.count = 0;
@@ -190,7 +190,7 @@ static void report_untrusted_issuers(struct fc_move *move, struct fc_client *cli
             continue;
         (void)snprintf(text, sizeof text, "attestations by %s, until %s", old.items[i].name,
                        condition);
-        report_leftover(move, NULL, FC_MOVE_STAYS, text);
+        report_leftover(move, nullptr, FC_MOVE_STAYS, text);
     }
     fc_issuers_finish(&old);
     fc_issuers_finish(&trusted);
@@ -200,7 +200,7 @@ static void report_untrusted_issuers(struct fc_move *move, struct fc_client *cli
 
 static void put_mover(struct fc_json *json, const struct fc_mover *mover)
 {
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_hash(json, "participant", &mover->id);
     fc_json_text(json, "name", mover->name);
     fc_json_text(json, "state", state_names[mover->state]);
@@ -216,11 +216,11 @@ static void put_mover(struct fc_json *json, const struct fc_mover *mover)
 
 static enum fc_exit print_json(struct fc_move *move)
 {
-    struct fc_buf left = {0};
+    struct fc_buf left = {};
     fc_json_end(move->left);
     const enum fc_err err = fc_json_write(move->left, &left);
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_array(json, "participants");
     for (size_t i = 0; i < move->mover_count; i++)
         put_mover(json, &move->movers[i]);
@@ -258,7 +258,7 @@ static bool is_partial(const struct fc_move *move)
 enum fc_exit fc_move_report(struct fc_move *move, struct fc_client *client)
 {
     struct fc_cli *cli = move->cli;
-    struct fc_ledger *new_ledger = NULL;
+    struct fc_ledger *new_ledger = nullptr;
     enum fc_exit status = fc_governance_from(cli, client, &new_ledger);
     if (status != FC_EXIT_OK)
         return status;
@@ -266,7 +266,7 @@ enum fc_exit fc_move_report(struct fc_move *move, struct fc_client *client)
         puts("In the old federation");
     report_other_participants(move, new_ledger);
     report_untrusted_issuers(move, client, new_ledger);
-    report_leftover(move, NULL, FC_MOVE_STAYS,
+    report_leftover(move, nullptr, FC_MOVE_STAYS,
                     "history, proofs, the governors' rules, tokens, grants and settings");
     fc_ledger_destroy(new_ledger);
 

@@ -34,7 +34,7 @@ static bool knows_uncopied_entry(const struct fc_copy *copy, const struct fc_sou
     if (copy->has_unknown_offers || (origin->is_backup && copy->has_uncopied_offers))
         return true;
 
-    struct fc_buf keys = {0};
+    struct fc_buf keys = {};
     bool knows = false;
     for (size_t i = 0; i < KEY_FILES && copy->kept_back.count > 0 && !knows; i++)
         knows = fc_source_keys_read(&origin->cli.home, source->name, key_files[i], &keys) != FC_OK;
@@ -92,7 +92,7 @@ static enum fc_err list_restricted_offer(void *keys, const struct fc_message_ent
 static enum fc_err add_restricted_to_backup_keys(const struct fc_copy *copy, const char *name)
 {
     const struct fc_home *home = &copy->move->cli->home;
-    struct fc_buf keys = {0};
+    struct fc_buf keys = {};
     enum fc_err err = fc_source_keys_read(home, name, FC_SOURCE_BACKUP_KEYS, &keys);
     if (err == FC_OK)
         err = fc_client_entries_all(copy->publisher->client, &copy->mover->id,
@@ -154,7 +154,7 @@ enum fc_err fc_copy_sources(struct fc_copy *copy)
         fc_copy_leave_unknown_sources(copy);
         return FC_OK;
     }
-    struct fc_source *sources = NULL;
+    struct fc_source *sources = nullptr;
     size_t count = 0;
     enum fc_err err = fc_source_list(&copy->move->origin.cli.home, &sources, &count);
     fc_harvest_keys_sort(&copy->kept_back);

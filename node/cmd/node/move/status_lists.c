@@ -10,7 +10,7 @@
 static bool is_own_entry(const struct fc_copy *copy, const char *key, struct fc_span list)
 {
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
-    struct fc_buf own = {0};
+    struct fc_buf own = {};
     const bool is_same = fc_client_content(copy->move->origin.client, &copy->mover->old_id,
                                            &key_hash, &own) == FC_OK &&
                          fc_span_eq(fc_buf_span(&own), list);
@@ -29,7 +29,7 @@ static enum fc_err copy_list(struct fc_copy *copy, struct fc_span list)
     char key[96];
     if (fc_mark_find(home, FC_MARK_COPIED, digest.b) == FC_OK)
         return FC_OK;
-    enum fc_err err = fc_document_read(list, &document, NULL);
+    enum fc_err err = fc_document_read(list, &document, nullptr);
     if (err != FC_OK)
         return err;
 
@@ -38,7 +38,7 @@ static enum fc_err copy_list(struct fc_copy *copy, struct fc_span list)
                                    .media_type = fc_span_str(document.media_type),
                                    .status = FC_STATUS_ACTIVE};
     if (!is_own_entry(copy, document.key, list)) {
-        err = fc_copy_begin(copy, NULL);
+        err = fc_copy_begin(copy, nullptr);
         if (err == FC_OK)
             err = fc_copy_add(copy, &entry, list, count);
         err = fc_copy_end(copy, err, count);
@@ -58,7 +58,7 @@ enum fc_err fc_copy_status_lists(struct fc_copy *copy)
 
     enum fc_err err = FC_OK;
     for (uint64_t index = 0; err == FC_OK; index++) {
-        struct fc_buf arguments = {0}, list = {0};
+        struct fc_buf arguments = {}, list = {};
         struct fc_unpack in;
         fc_pack_array(&arguments, 1);
         fc_pack_uint(&arguments, index);

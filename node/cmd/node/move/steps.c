@@ -77,7 +77,7 @@ enum fc_err fc_copy_end(struct fc_copy *copy, enum fc_err err, uint64_t *count)
         err = fc_batch_flush(copy->batch);
     *count += fc_batch_counts(copy->batch).published;
     fc_batch_destroy(copy->batch);
-    copy->batch = NULL;
+    copy->batch = nullptr;
     return err;
 }
 

@@ -17,10 +17,10 @@ enum { CONFIG_BYTES = 4 * 1024 * 1024 };
  * kept. */
 static void replace_yaml_list(struct fc_buf *text, const char *key, const char *endpoint)
 {
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     size_t key_len = strlen(key);
     bool in_old_list = false, found = false;
-    char *line = NULL;
+    char *line = nullptr;
     if (asprintf(&line, endpoint[0] ? "%s ['%s']\n" : "%s [%s]\n", key, endpoint) < 0) {
         text->failed = true;
         return;
@@ -36,8 +36,8 @@ static void replace_yaml_list(struct fc_buf *text, const char *key, const char *
             continue;
         }
 
-        const bool is_continuation = strchr(" \t-]", start[0]) != NULL;
-        const bool is_comment_or_blank = strchr("#\r\n", start[0]) != NULL;
+        const bool is_continuation = strchr(" \t-]", start[0]) != nullptr;
+        const bool is_comment_or_blank = strchr("#\r\n", start[0]) != nullptr;
         if (in_old_list && is_continuation)
             continue;
         if (!is_comment_or_blank)
@@ -59,7 +59,7 @@ static void replace_yaml_list(struct fc_buf *text, const char *key, const char *
  * sets `*created`. */
 static enum fc_err read_or_create(const char *path, struct fc_buf *text, bool *created)
 {
-    struct fc_config *config = NULL;
+    struct fc_config *config = nullptr;
     enum fc_err err = fc_file_read(path, CONFIG_BYTES, text);
     *created = err == FC_E_MISSING;
     if (*created)
@@ -72,8 +72,8 @@ static enum fc_err read_or_create(const char *path, struct fc_buf *text, bool *c
 
 static enum fc_exit save_config(struct fc_cli *cli, const char *path, const struct fc_buf *text)
 {
-    struct fc_config *config = NULL;
-    struct fc_error error = {0};
+    struct fc_config *config = nullptr;
+    struct fc_error error = {};
     enum fc_err err = fc_buf_check(text);
     if (err == FC_OK)
         err = fc_config_parse(fc_buf_span(text), &config, &error);
@@ -99,7 +99,7 @@ enum fc_exit fc_address_config_update(struct fc_cli *cli, const char *address, c
     if (address && strcmp(address, "none") != 0 && fc_operator_endpoint(address, announced))
         fc_operator_default_listen(announced, listen_endpoint);
 
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     bool created = false;
     char *path = fc_home_path(&cli->home, "fedcat.yaml");
     enum fc_err err = path ? read_or_create(path, &text, &created) : FC_E_NOMEM;

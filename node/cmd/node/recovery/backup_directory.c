@@ -70,7 +70,7 @@ enum fc_backup_state fc_backup_state(const char *path, const struct fc_key *node
     if (has_file(path, marker))
         return state_of_incomplete(path, node_key);
 
-    struct fc_json_value *inventory = NULL;
+    struct fc_json_value *inventory = nullptr;
     struct fc_key owner;
     /* fc_state_file_load frees the path. */
     const bool is_ours = fc_state_file_load(fc_path_join(path, "node.json"),
@@ -155,7 +155,7 @@ enum fc_err fc_backup_remove(const char *path, const struct fc_key *node_key)
 static enum fc_err copy_setting(const char *from_directory, const char *to_directory,
                                 const char *name)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     char *from = fc_path_join(from_directory, name), *to = fc_path_join(to_directory, name);
     enum fc_err err = from && to ? fc_file_read(from, SETTINGS_BYTES_MAX, &bytes) : FC_E_NOMEM;
     if (err == FC_OK)
@@ -206,7 +206,7 @@ enum fc_err fc_backup_verify(struct fc_replica *replica, bool checks_index, stru
     fc_error_clear(error);
     enum fc_err err = fc_kv_check(fc_replica_kv(replica));
     if (err == FC_OK)
-        err = fc_replica_verify(replica, false, note_damage, NULL, &verification);
+        err = fc_replica_verify(replica, false, note_damage, nullptr, &verification);
     if (error->text[0])
         return err == FC_OK ? FC_E_CORRUPT : err;
     return err == FC_OK ? FC_OK : fc_error_set(error, err, "%s", fc_err_text(err));

@@ -81,7 +81,7 @@ static void remove_directory(const char *path)
  * list, so a new one tells the peers to discard them. */
 static enum fc_err verify_and_reset_epoch(const char *path, struct fc_digest *digest)
 {
-    struct fc_replica *replica = NULL;
+    struct fc_replica *replica = nullptr;
     enum fc_err err = fc_backup_open_store(path, &replica);
     if (err == FC_OK)
         err = fc_kv_check(fc_replica_kv(replica));
@@ -106,7 +106,7 @@ static enum fc_err verify_and_reset_epoch(const char *path, struct fc_digest *di
 static enum fc_err restore_inventory(const struct fc_cli *cli, const char *backup,
                                      const char *store)
 {
-    struct fc_replica *replica = NULL;
+    struct fc_replica *replica = nullptr;
     enum fc_err err = fc_backup_open_store(store, &replica);
     if (err == FC_OK)
         err = fc_inventory_restore(cli, backup, replica);
@@ -116,7 +116,7 @@ static enum fc_err restore_inventory(const struct fc_cli *cli, const char *backu
 
 enum fc_err fc_backup_rename_old_store(struct fc_cli *cli)
 {
-    char *store = fc_home_path(&cli->home, "store"), *aside = NULL;
+    char *store = fc_home_path(&cli->home, "store"), *aside = nullptr;
     enum fc_err err = FC_OK;
     if (!store || asprintf(&aside, "%s.%" PRIu64, store, fc_clock_wall_ms()) < 0) {
         free(store);
@@ -161,7 +161,7 @@ static void report(const struct fc_cli *cli, const struct fc_digest *digest, boo
 enum fc_exit fc_backup_install(struct fc_cli *cli, const char *backup, bool force,
                                bool caller_continues)
 {
-    struct fc_digest digest = {0};
+    struct fc_digest digest = {};
     char *from = fc_path_join(backup, "store"), *staged = fc_home_path(&cli->home, "store.restore");
     char *store = fc_home_path(&cli->home, "store");
     enum fc_err err = from && staged && store ? fc_home_create(&cli->home) : FC_E_NOMEM;

@@ -40,7 +40,7 @@ static bool read_public_key_hex(const struct fc_home *home, const char *kind, co
                                 char hex[65])
 {
     struct fc_keyfile key;
-    char *path = NULL;
+    char *path = nullptr;
     bool found =
         fc_home_key_path(home, kind, name, &path) == FC_OK && fc_keyfile_read(path, &key) == FC_OK;
     if (found)
@@ -53,10 +53,10 @@ static bool read_public_key_hex(const struct fc_home *home, const char *kind, co
 static enum fc_err describe_reading_keys(const struct fc_home *home, struct fc_json *json)
 {
     struct fc_reading_keys keys;
-    enum fc_err err = fc_reading_keys_load(home, NULL, &keys);
+    enum fc_err err = fc_reading_keys_load(home, nullptr, &keys);
     fc_json_array(json, "reading_keys");
     for (size_t i = 0; i < keys.count; i++)
-        fc_json_text(json, NULL, keys.list[i].name);
+        fc_json_text(json, nullptr, keys.list[i].name);
     fc_json_end(json);
     fc_reading_keys_finish(&keys);
     return err;
@@ -64,12 +64,12 @@ static enum fc_err describe_reading_keys(const struct fc_home *home, struct fc_j
 
 static enum fc_err describe_grants(const struct fc_home *home, struct fc_json *json)
 {
-    struct fc_grant *grants = NULL;
+    struct fc_grant *grants = nullptr;
     size_t count = 0;
     enum fc_err err = fc_grant_list(home, &grants, &count);
     fc_json_array(json, "grants");
     for (size_t i = 0; i < count && err == FC_OK; i++) {
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_hash(json, "user", &grants[i].user);
         /* A grant without an issuer is a token's. Store its subject, because the holder's name may
          * be personal data, such as that of an applicant's contact person. */
@@ -101,17 +101,17 @@ static void describe_options(struct fc_json *json, const struct fc_token *token,
 {
     fc_json_array(json, "options");
     if (token->role != FC_TOKEN_PUBLISHER) {
-        fc_json_text(json, NULL, "--role");
-        fc_json_text(json, NULL, fc_token_role_names[token->role]);
+        fc_json_text(json, nullptr, "--role");
+        fc_json_text(json, nullptr, fc_token_role_names[token->role]);
     }
     if (token->any)
-        fc_json_text(json, NULL, "--any");
+        fc_json_text(json, nullptr, "--any");
     if (has_participant) {
-        fc_json_text(json, NULL, "--participant");
-        fc_json_hash(json, NULL, &token->participant);
+        fc_json_text(json, nullptr, "--participant");
+        fc_json_hash(json, nullptr, &token->participant);
     }
     if (token->reads && token->role == FC_TOKEN_PUBLISHER)
-        fc_json_text(json, NULL, "--read");
+        fc_json_text(json, nullptr, "--read");
     fc_json_end(json);
 }
 
@@ -128,7 +128,8 @@ static void describe_token_rights(struct fc_json *json, const struct fc_token *t
             !token->any && (token->role == FC_TOKEN_PUBLISHER || token->reads);
         fc_json_object(json, token->name);
         fc_json_text(json, "role", fc_token_role_names[token->role]);
-        fc_json_text(json, "participant", has_participant ? fc_hex_of(&token->participant) : NULL);
+        fc_json_text(json, "participant",
+                     has_participant ? fc_hex_of(&token->participant) : nullptr);
         fc_json_bool(json, "any", token->any);
         fc_json_bool(json, "reads_restricted", token->reads);
         describe_options(json, token, has_participant);
@@ -139,16 +140,16 @@ static void describe_token_rights(struct fc_json *json, const struct fc_token *t
 
 static enum fc_err write_inventory(const struct fc_home *home, uint64_t serial, struct fc_buf *out)
 {
-    struct fc_token *tokens = NULL;
-    char **names = NULL, hex[65];
+    struct fc_token *tokens = nullptr;
+    char **names = nullptr, hex[65];
     size_t name_count = 0, token_count = 0;
     enum fc_err err = fc_home_keys(home, "feed", &names, &name_count);
     if (err == FC_OK || err == FC_E_MISSING)
         err = fc_token_list(home, &tokens, &token_count);
 
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
-    fc_json_text(json, "node_key", read_public_key_hex(home, "node", "", hex) ? hex : NULL);
+    fc_json_object(json, nullptr);
+    fc_json_text(json, "node_key", read_public_key_hex(home, "node", "", hex) ? hex : nullptr);
     fc_json_uint(json, "time_ms", fc_clock_wall_ms());
     if (serial > 0)
         fc_json_uint(json, "serial", serial);
@@ -168,7 +169,7 @@ static enum fc_err write_inventory(const struct fc_home *home, uint64_t serial, 
         describe_token_rights(json, tokens, token_count);
     fc_json_array(json, "tokens");
     for (size_t i = 0; i < token_count; i++)
-        fc_json_text(json, NULL, tokens[i].name);
+        fc_json_text(json, nullptr, tokens[i].name);
     fc_json_end(json);
     fc_json_end(json);
 
@@ -182,8 +183,8 @@ static enum fc_err write_inventory(const struct fc_home *home, uint64_t serial, 
 
 enum fc_exit fc_inventory_back_up(struct fc_cli *cli, const char *backup, uint64_t serial)
 {
-    struct fc_home backup_home = {0};
-    struct fc_buf text = {0};
+    struct fc_home backup_home = {};
+    struct fc_buf text = {};
     char *path = fc_path_join(backup, name_in_backup);
     enum fc_err err = path ? fc_home_init(&backup_home, backup) : FC_E_NOMEM;
     if (err == FC_OK)
@@ -203,7 +204,7 @@ enum fc_exit fc_inventory_back_up(struct fc_cli *cli, const char *backup, uint64
 static bool has_mark(const struct fc_json_value *inventory, enum fc_mark mark, const uint8_t id[32])
 {
     char name[FC_MARK_NAME_BYTES];
-    return fc_json_get(fc_json_get(inventory, "marks"), fc_mark_name(mark, id, name)) != NULL;
+    return fc_json_get(fc_json_get(inventory, "marks"), fc_mark_name(mark, id, name)) != nullptr;
 }
 
 /* Restores the marks for steps that an earlier recovery left unfinished, so that those steps are
@@ -234,11 +235,11 @@ static enum fc_err mark_moved(const struct fc_home *home, const struct fc_json_v
     const struct fc_json_value *feed_keys = fc_json_get(inventory, "feed_keys"), *name;
     const char *hex;
     enum fc_err err = FC_OK;
-    for (void *cursor = NULL;
+    for (void *cursor = nullptr;
          feed_keys && err == FC_OK && (hex = fc_json_next(feed_keys, &cursor, &name));) {
         struct fc_key key;
         const struct fc_certificate *current_certificate =
-            fc_cli_key(hex, &key) == FC_OK ? fc_ledger_replaced_key(ledger, &key) : NULL;
+            fc_cli_key(hex, &key) == FC_OK ? fc_ledger_replaced_key(ledger, &key) : nullptr;
         if (current_certificate &&
             !fc_json_get(feed_keys, fc_hex_of(&current_certificate->feed_key)))
             err = fc_mark_set(home, FC_MARK_MOVED, current_certificate->participant.b);
@@ -267,9 +268,9 @@ enum fc_err fc_inventory_restore(const struct fc_cli *cli, const char *backup,
                                  struct fc_replica *replica)
 {
     const struct fc_home *home = &cli->home;
-    struct fc_json_value *inventory = NULL;
-    struct fc_home backup_home = {0};
-    struct fc_buf text = {0};
+    struct fc_json_value *inventory = nullptr;
+    struct fc_home backup_home = {};
+    struct fc_buf text = {};
     char *from = fc_path_join(backup, name_in_backup);
     enum fc_err err = from ? fc_file_read(from, INVENTORY_BYTES, &text) : FC_E_NOMEM;
     /* A backup without an inventory is treated as having an empty one. */
@@ -277,8 +278,8 @@ enum fc_err fc_inventory_restore(const struct fc_cli *cli, const char *backup,
         fc_buf_text(&text, "{}");
         err = fc_buf_check(&text);
     }
-    if (err == FC_OK && fc_json_parse(fc_buf_span(&text), &inventory, NULL) != FC_OK)
-        inventory = NULL;
+    if (err == FC_OK && fc_json_parse(fc_buf_span(&text), &inventory, nullptr) != FC_OK)
+        inventory = nullptr;
 
     if (err == FC_OK)
         err = fc_home_init(&backup_home, backup);
@@ -317,12 +318,12 @@ bool fc_inventory_had_reading_key(const struct fc_json_value *inventory,
 
 struct fc_json_value *fc_inventory_load(const struct fc_home *home)
 {
-    struct fc_json_value *inventory = NULL;
-    struct fc_buf text = {0};
+    struct fc_json_value *inventory = nullptr;
+    struct fc_buf text = {};
     char *path = fc_home_path(home, name_in_home);
     if (!path || fc_file_read(path, INVENTORY_BYTES, &text) != FC_OK ||
-        fc_json_parse(fc_buf_span(&text), &inventory, NULL) != FC_OK)
-        inventory = NULL;
+        fc_json_parse(fc_buf_span(&text), &inventory, nullptr) != FC_OK)
+        inventory = nullptr;
     fc_buf_finish(&text);
     free(path);
     return inventory;
@@ -384,7 +385,7 @@ static void report_token(const struct fc_cli *cli, const struct fc_json_value *i
 {
     const struct fc_json_value *rights = fc_json_get(fc_json_get(inventory, "token_rights"), name);
     const struct fc_json_value *options = fc_json_get(rights, "options");
-    struct fc_buf words = {0};
+    struct fc_buf words = {};
     for (size_t i = 0; i < fc_json_count(options); i++) {
         const char *word = fc_json_as_text(fc_json_at(options, i));
         if (word && word[strspn(word, FC_ASCII_ALNUM "-")] == '\0')
@@ -398,7 +399,7 @@ static void report_token(const struct fc_cli *cli, const struct fc_json_value *i
 void fc_inventory_warn_unrestored(const struct fc_cli *cli, const struct fc_json_value *inventory,
                                   const struct fc_owners *owners, bool stolen)
 {
-    const struct fc_json_value *tokens = fc_json_get(inventory, "tokens"), *value = NULL;
+    const struct fc_json_value *tokens = fc_json_get(inventory, "tokens"), *value = nullptr;
     const struct fc_json_value *keys = fc_json_get(inventory, "feed_keys");
     for (size_t i = 0; i < fc_json_count(tokens); i++) {
         const char *name = fc_json_as_text(fc_json_at(tokens, i));
@@ -415,11 +416,11 @@ void fc_inventory_warn_unrestored(const struct fc_cli *cli, const struct fc_json
                     "users' grants are not restored, because some may have been revoked since the "
                     "backup; %s/%s lists them for fedcat grant add",
                     cli->home.path, name_in_home);
-    fc_backup_sources_report(cli, tokens != NULL);
+    fc_backup_sources_report(cli, tokens != nullptr);
     report_settings(cli, inventory);
     report_lent_keys(cli, fc_json_get(inventory, "reading_keys"), owners, stolen);
 
-    for (void *cursor = NULL; keys && fc_json_next(keys, &cursor, &value);) {
+    for (void *cursor = nullptr; keys && fc_json_next(keys, &cursor, &value);) {
         const char *name = fc_json_as_text(value);
         if (name && fc_home_name_fits(name) && !has_file(&cli->home, "keys/feed-", name, ".key"))
             fc_cli_warn(cli,

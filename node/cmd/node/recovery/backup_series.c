@@ -36,7 +36,7 @@ static void remove_interrupted(struct fc_cli *cli, const struct fc_backup_series
     /* One that cannot be deleted is reported, and does not keep the next from being made. */
     for (size_t i = 0; i < list->count; i++) {
         const char *path = list->entries[i].path;
-        if (fc_backup_state(path, &series->node_key, NULL) == FC_BACKUP_INTERRUPTED)
+        if (fc_backup_state(path, &series->node_key, nullptr) == FC_BACKUP_INTERRUPTED)
             (void)remove_backup(cli, series, path, "was interrupted");
     }
 }
@@ -46,7 +46,7 @@ static uint64_t next_serial(const struct fc_backup_series *series, const struct 
 {
     uint64_t highest = 0;
     for (size_t i = 0; i < list->count; i++) {
-        struct fc_backup_age age = {0};
+        struct fc_backup_age age = {};
         (void)fc_backup_state(list->entries[i].path, &series->node_key, &age);
         if (age.serial > highest && age.serial < UINT32_MAX)
             highest = age.serial;
@@ -94,7 +94,7 @@ enum fc_exit fc_backup_series_prepare(struct fc_cli *cli, const struct fc_backup
                                       uint64_t store_bytes, uint64_t *serial, char **path)
 {
     struct fc_directory list;
-    *path = NULL;
+    *path = nullptr;
     if (mkdir(series->folder, 0700) != 0 && errno != EEXIST)
         return fc_cli_fail_to_create(cli, fc_file_error(errno), series->folder);
     const enum fc_err err = fc_directory_list(series->folder, name_pattern, &list);
@@ -135,7 +135,7 @@ static size_t list_older_backups(const struct fc_backup_series *series,
 {
     size_t count = 0;
     for (size_t i = 0; i < list->count; i++) {
-        struct fc_backup_age age = {0};
+        struct fc_backup_age age = {};
         const struct fc_directory_entry *entry = &list->entries[i];
         const enum fc_backup_state state = fc_backup_state(entry->path, &series->node_key, &age);
         if (state == FC_BACKUP_FOREIGN)
@@ -177,7 +177,7 @@ enum fc_exit fc_backup_series_prune(struct fc_cli *cli, const struct fc_backup_s
 {
     struct fc_directory list;
     const enum fc_err err = fc_directory_list(series->folder, name_pattern, &list);
-    struct dated_backup *older = err == FC_OK ? calloc(list.count + 1, sizeof *older) : NULL;
+    struct dated_backup *older = err == FC_OK ? calloc(list.count + 1, sizeof *older) : nullptr;
     if (!older) {
         fc_directory_finish(&list);
         return fc_cli_fail(cli, err == FC_OK ? FC_E_NOMEM : err, "%s", series->folder);
@@ -207,12 +207,12 @@ static bool has_store(const char *path)
 /* Any node's backups count, because a new machine has no key yet. */
 static const char *latest_backup(const struct fc_directory *list)
 {
-    struct dated_backup latest = {0};
+    struct dated_backup latest = {};
     for (size_t i = 0; i < list->count; i++) {
         struct dated_backup backup = {.path = list->entries[i].path};
         if (fc_backup_is_incomplete(backup.path) || !has_store(backup.path))
             continue;
-        (void)fc_backup_state(backup.path, &(struct fc_key){0}, &backup.age);
+        (void)fc_backup_state(backup.path, &(struct fc_key){}, &backup.age);
         if (!latest.path || newest_first(&backup, &latest) <= 0)
             latest = backup;
     }
@@ -221,8 +221,8 @@ static const char *latest_backup(const struct fc_directory *list)
 
 enum fc_exit fc_backup_series_find(struct fc_cli *cli, const char *path, char **found)
 {
-    struct fc_directory list = {0};
-    *found = NULL;
+    struct fc_directory list = {};
+    *found = nullptr;
     if (fc_backup_is_incomplete(path)) {
         fc_cli_warn(cli, "%s: this backup was not finished; use an earlier one", path);
         return FC_EXIT_FAILED;

@@ -24,7 +24,7 @@ static void remove_secrets(struct fc_source *source)
 {
     char advice[FC_SOURCE_TEXT_BYTES];
     /* A key that has been published is no secret, and the source still has to replace it. */
-    const bool is_exposed = fc_source_exposure_text(source, advice) != NULL;
+    const bool is_exposed = fc_source_exposure_text(source, advice) != nullptr;
     if (!is_exposed && !source->exposure.is_in_entries)
         source->exposure.url[0] = 0;
     if (source->url_key[0] && !is_exposed) {
@@ -44,7 +44,7 @@ static void remove_secrets(struct fc_source *source)
 static enum fc_err save_keys(const struct fc_home *home, const struct fc_home *backup,
                              const char *name)
 {
-    struct fc_buf keys = {0};
+    struct fc_buf keys = {};
     enum fc_err err = fc_source_keys_read(home, name, FC_SOURCE_KEYS, &keys);
     if (err == FC_OK)
         /* Add the list from an earlier restore, if the source still has one. */
@@ -57,7 +57,7 @@ static enum fc_err save_keys(const struct fc_home *home, const struct fc_home *b
 
 enum fc_err fc_backup_sources_save(const struct fc_home *home, const struct fc_home *backup)
 {
-    struct fc_source *sources = NULL;
+    struct fc_source *sources = nullptr;
     size_t count = 0;
     enum fc_err err = fc_source_list(home, &sources, &count);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
@@ -134,11 +134,11 @@ static enum fc_err restore_keys(const struct restoring *restoring, const struct 
 {
     char *path = fc_source_path(restoring->backup, source->name, FC_SOURCE_BACKUP_KEYS);
     struct key_listing listing = {.wants_public = !path || access(path, F_OK) != 0,
-                                  .wants_restricted = fc_source_group(source) != NULL};
+                                  .wants_restricted = fc_source_group(source) != nullptr};
     enum fc_err err =
         fc_source_keys_read(restoring->backup, source->name, FC_SOURCE_BACKUP_KEYS, &listing.keys);
     if (err == FC_OK && participant && (listing.wants_public || listing.wants_restricted))
-        err = fc_replica_entries_all(restoring->replica, participant, NULL, list_key, &listing);
+        err = fc_replica_entries_all(restoring->replica, participant, nullptr, list_key, &listing);
     if (err == FC_OK || err == FC_E_MISSING) {
         err = fc_source_keys_write(restoring->home, source->name, FC_SOURCE_BACKUP_KEYS,
                                    fc_buf_span(&listing.keys));
@@ -172,7 +172,7 @@ static enum fc_err restore_source(const struct restoring *restoring, struct fc_s
 {
     struct fc_source existing;
     struct fc_hash participant;
-    struct fc_feed feed = {0};
+    struct fc_feed feed = {};
     const bool is_present = fc_source_find(restoring->home, source->name, &existing) == FC_OK;
     if (is_present && !existing.restored.needs_check)
         return FC_OK;
@@ -191,18 +191,18 @@ static enum fc_err restore_source(const struct restoring *restoring, struct fc_s
     enum fc_err err = is_present ? FC_OK : write_restored(restoring, source);
     if (err != FC_OK)
         return err;
-    return restore_keys(restoring, source, has_feed ? &participant : NULL);
+    return restore_keys(restoring, source, has_feed ? &participant : nullptr);
 }
 
 enum fc_err fc_backup_sources_restore(const struct fc_home *home, const struct fc_home *backup,
                                       const struct fc_json_value *inventory,
                                       struct fc_replica *replica)
 {
-    struct fc_source *sources = NULL;
-    struct fc_config *config = NULL;
+    struct fc_source *sources = nullptr;
+    struct fc_config *config = nullptr;
     size_t count = 0;
     enum fc_err err = fc_source_list(backup, &sources, &count);
-    const bool has_config = count > 0 && fc_config_load(backup, &config, NULL) == FC_OK;
+    const bool has_config = count > 0 && fc_config_load(backup, &config, nullptr) == FC_OK;
     const struct restoring restoring = {home, backup, inventory, replica,
                                         has_config ? config->operator_name : "operator"};
     for (size_t i = 0; i < count && err == FC_OK; i++)
@@ -225,7 +225,7 @@ enum fc_err fc_backup_source_add_unconfirmed(const struct fc_home *home,
 
 void fc_backup_sources_warn_removed(const struct fc_cli *cli, const struct fc_home *backup)
 {
-    struct fc_source *sources = NULL, existing;
+    struct fc_source *sources = nullptr, existing;
     size_t count = 0;
     if (fc_source_list(backup, &sources, &count) != FC_OK)
         return;
@@ -240,7 +240,7 @@ void fc_backup_sources_warn_removed(const struct fc_cli *cli, const struct fc_ho
 
 enum fc_exit fc_backup_sources_pause_unconfirmed(struct fc_cli *cli)
 {
-    struct fc_source *sources = NULL;
+    struct fc_source *sources = nullptr;
     size_t count = 0;
     enum fc_err err = fc_source_list(&cli->home, &sources, &count);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
@@ -266,7 +266,7 @@ enum fc_exit fc_backup_sources_pause_unconfirmed(struct fc_cli *cli)
 enum fc_exit fc_backup_sources_pause_changed(struct fc_cli *cli, struct fc_client *client,
                                              const struct fc_ledger *ledger)
 {
-    struct fc_source *sources = NULL;
+    struct fc_source *sources = nullptr;
     size_t count = 0;
     enum fc_err err = fc_source_list(&cli->home, &sources, &count);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
@@ -287,7 +287,7 @@ static enum fc_err flag_rolled_back(const struct fc_home *home, struct fc_client
                                     const struct fc_hash *participant, fc_version last_signed,
                                     struct fc_source *source)
 {
-    struct fc_buf keys = {0}, restricted = {0};
+    struct fc_buf keys = {}, restricted = {};
     enum fc_err err = fc_source_keys_read(home, source->name, FC_SOURCE_KEYS, &keys);
     if (err == FC_OK)
         err = fc_source_keys_read(home, source->name, FC_SOURCE_RESTRICTED_KEYS, &restricted);
@@ -308,7 +308,7 @@ enum fc_exit fc_backup_sources_after_rollback(struct fc_cli *cli, struct fc_clie
                                               const struct fc_hash *participant,
                                               fc_version last_signed)
 {
-    struct fc_source *sources = NULL;
+    struct fc_source *sources = nullptr;
     size_t count = 0;
     enum fc_err err = fc_source_list(&cli->home, &sources, &count);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
@@ -357,7 +357,7 @@ static void report_source(const struct fc_cli *cli, const struct fc_source *sour
 
 void fc_backup_sources_report(const struct fc_cli *cli, bool are_in_backup)
 {
-    struct fc_source *sources = NULL;
+    struct fc_source *sources = nullptr;
     size_t count = 0;
     if (fc_source_list(&cli->home, &sources, &count) != FC_OK)
         count = 0;

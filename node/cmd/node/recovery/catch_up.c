@@ -35,7 +35,7 @@ static const char log_name[] = "catch-up.log";
 static pid_t spawn_node(const struct fc_cli *cli, int log)
 {
     char program[] = "fedcat", run[] = "run", home[] = "--home";
-    char *arguments[] = {program, run, home, cli->home.path, NULL};
+    char *arguments[] = {program, run, home, cli->home.path, nullptr};
     /* The variable tells the node that it is running only to catch up, before it has feed keys. */
     if (setenv(FC_RESTORED_VARIABLE, "1", 1) != 0)
         return -1;
@@ -54,7 +54,7 @@ static pid_t spawn_node(const struct fc_cli *cli, int log)
 /* Prints the log of a node that this command started and that has exited. */
 static void report_exit(const struct fc_cli *cli, const char *what)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     char *path = fc_home_path(&cli->home, log_name);
     if (path && fc_file_read(path, LOG_BYTES, &text) == FC_OK && text.len > 0)
         (void)fwrite(text.data, 1, text.len, stderr);
@@ -77,7 +77,7 @@ enum fc_exit fc_catch_up_start(struct fc_cli *cli, struct fc_catch_up *run)
         close(log);
 
     while (status == FC_EXIT_OK && !fc_client_node_runs(cli)) {
-        if (waitpid(child, NULL, WNOHANG) != 0) {
+        if (waitpid(child, nullptr, WNOHANG) != 0) {
             report_exit(cli, "does not start");
             status = FC_EXIT_FAILED;
         }
@@ -110,7 +110,7 @@ static void read_node(struct fc_unpack *in, const struct fc_owners *owners,
 enum fc_err fc_catch_up_poll(struct fc_client *client, const struct fc_owners *owners, bool restart,
                              struct fc_catch_up *run)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     struct fc_unpack in;
     fc_pack_array(&arguments, 1);
     fc_pack_uint(&arguments, restart);
@@ -138,8 +138,8 @@ static bool has_node(const struct fc_catch_up *run, enum fc_survey_state state)
 enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
                               const struct fc_owners *owners, uint64_t wait_ms)
 {
-    struct fc_client *client = NULL;
-    struct fc_message_status node_status = {0};
+    struct fc_client *client = nullptr;
+    struct fc_message_status node_status = {};
     if (fc_client_open(cli, &client) != FC_OK)
         return cli->status;
 
@@ -211,7 +211,7 @@ static const char *unheard_reason(const struct fc_catch_up *run, const struct fc
         return "holds less than this node";
     if (!fc_survey_has_answered(node) && (!node->same_operator || run->names_own_nodes))
         return "has not answered";
-    return NULL;
+    return nullptr;
 }
 
 void fc_catch_up_print_unconfirmed(const struct fc_cli *cli, const struct fc_catch_up *run,
@@ -236,7 +236,7 @@ void fc_catch_up_json(const struct fc_catch_up *run, struct fc_json *json)
     for (uint32_t i = 0; i < run->node_count; i++) {
         if (!unheard_reason(run, &run->nodes[i]))
             continue;
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_key(json, "node_key", &run->nodes[i].key);
         fc_json_hash(json, "participant", &run->nodes[i].participant);
         fc_json_text(json, "name", run->operator_names[i]);
@@ -248,6 +248,6 @@ void fc_catch_up_json(const struct fc_catch_up *run, struct fc_json *json)
 void fc_catch_up_stop(struct fc_catch_up *run)
 {
     if (run->child > 0 && kill(run->child, SIGTERM) == 0)
-        waitpid(run->child, NULL, 0);
+        waitpid(run->child, nullptr, 0);
     run->child = 0;
 }

@@ -24,7 +24,7 @@ static void check(struct argp_state *state)
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
-    struct fc_owners owners = {0};
+    struct fc_owners owners = {};
     struct input input = {.takeover = {.owners = &owners, .wait_ms = FC_CATCH_UP_WAIT_MS}};
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status != FC_EXIT_OK)

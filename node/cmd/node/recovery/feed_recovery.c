@@ -24,7 +24,7 @@ enum { RECOVERIES_PER_CERTIFICATE = 64 }; /* docs/reference/protocol.md, 11.5.3 
 static const struct fc_certificate *newest_governor_certificate(
     const struct fc_ledger *ledger, const struct fc_certificate *current)
 {
-    const struct fc_held *best = NULL;
+    const struct fc_held *best = nullptr;
     for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
         const struct fc_held *held = fc_ledger_record_at(ledger, i);
         const struct fc_certificate *other = &held->certificate;
@@ -111,7 +111,7 @@ enum fc_exit fc_recovery_draft(struct fc_cli *cli, const struct fc_ledger *ledge
 enum fc_exit fc_recovery_sign(struct fc_cli *cli, const struct fc_certificate *certificate,
                               const struct fc_keyfile *recovery, struct fc_buf *record)
 {
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     enum fc_err err = fc_certificate_body(certificate, &body);
     if (err == FC_OK)
         err = fc_record_sign(FC_RECORD_CERTIFICATE, fc_buf_span(&body), &recovery->sign, record);

@@ -36,7 +36,7 @@ static void sign_descriptor(struct signing *signing, const struct fc_descriptor 
 
     struct fc_descriptor dated = *descriptor;
     dated.time_ms = signing->time_ms;
-    struct fc_buf record = {0};
+    struct fc_buf record = {};
     struct fc_hash hash;
     fc_buf_append(&signing->nodes, node, sizeof *node);
     enum fc_err err = signing->err != FC_OK ? signing->err : fc_buf_check(&signing->nodes);
@@ -91,7 +91,7 @@ static void sign_retirement(struct signing *signing, const struct fc_key *node_k
 static const struct fc_certificate *signer_of(const struct fc_ledger *ledger,
                                               const struct fc_held *descriptor)
 {
-    const struct fc_certificate *signer = NULL;
+    const struct fc_certificate *signer = nullptr;
     for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
         const struct fc_held *held = fc_ledger_record_at(ledger, i);
         if (held->record.type != FC_RECORD_CERTIFICATE ||
@@ -125,7 +125,7 @@ static bool was_replaced(const struct fc_ledger *ledger, const struct fc_hash *p
         if (!retired_by || retired_by->floor != FC_PROVISIONAL_FLOOR)
             continue;
 
-        const struct fc_certificate *added_by = NULL;
+        const struct fc_certificate *added_by = nullptr;
         if (node->descriptor)
             added_by = signer_of(ledger, node->descriptor);
         if (!added_by || added_by->incarnation < retired_by->incarnation)
@@ -183,7 +183,7 @@ static void list_node(void *ctx, const struct fc_node *node)
     const struct fc_kept_nodes *kept = signing->kept;
     const struct fc_span name = signing->certificate->name;
     /* The suggested command needs --as only if the participant does not operate this node. */
-    const char *as = kept->self ? NULL : kept->key_name;
+    const char *as = kept->self ? nullptr : kept->key_name;
     if (kept->self && fc_key_eq(&node->key, kept->self))
         return;
     if (was_replaced(signing->ledger, &kept->participant, node))

@@ -25,7 +25,7 @@ void fc_owners_finish(struct fc_owners *owners)
     for (size_t i = 0; i < owners->reading_count; i++)
         free(owners->reading[i].path);
     free(owners->reading);
-    *owners = (struct fc_owners){0};
+    *owners = (struct fc_owners){};
 }
 
 enum fc_exit fc_owners_import_reading_keys(struct fc_cli *cli, const struct fc_owners *owners)
@@ -95,7 +95,7 @@ static enum fc_exit add_folder(struct fc_cli *cli, const char *folder, struct fc
 enum fc_exit fc_owners_open(struct fc_cli *cli, const char *const *places, uint32_t count,
                             struct fc_owners *owners)
 {
-    struct fc_buf passphrase = {0};
+    struct fc_buf passphrase = {};
     enum fc_exit status = FC_EXIT_OK;
     for (uint32_t i = 0; i < count && status == FC_EXIT_OK; i++) {
         struct stat info;
@@ -141,7 +141,7 @@ static const char *identify_owner(const struct fc_ledger *ledger, struct fc_owne
             problem = "its certificate depends on a disputed charter: see fedcat charter pin";
         } else {
             owner->id = found.id;
-            return NULL;
+            return nullptr;
         }
     }
     return problem;
@@ -154,7 +154,7 @@ enum fc_exit fc_owners_identify(struct fc_cli *cli, const struct fc_ledger *ledg
 {
     size_t usable = 0, kept = 0;
     for (size_t i = 0; i < owners->count; i++)
-        if (identify_owner(ledger, &owners->list[i]) == NULL) /* no problem */
+        if (identify_owner(ledger, &owners->list[i]) == nullptr) /* no problem */
             usable++;
 
     /* Compact the list. Drop unusable keys with a warning, if there will be no later attempt, and
@@ -214,12 +214,12 @@ static const struct fc_hash *find_key_holder(const struct fc_ledger *ledger,
             fc_key_eq(&held->certificate.feed_key, key))
             return &held->certificate.participant;
     }
-    return NULL;
+    return nullptr;
 }
 
 static enum fc_err read_key(const struct fc_home *home, const char *name, struct fc_keyfile *key)
 {
-    char *path = NULL;
+    char *path = nullptr;
     enum fc_err err = fc_home_key_path(home, "feed", name, &path);
     if (err == FC_OK)
         err = fc_keyfile_read(path, key);
@@ -253,7 +253,7 @@ static void try_name(const struct naming *naming, struct fc_owner *owner, const 
 
     enum fc_err err = read_key(naming->home, name, &key);
     const struct fc_hash *id =
-        err == FC_OK ? find_key_holder(naming->ledger, &key.public_key) : NULL;
+        err == FC_OK ? find_key_holder(naming->ledger, &key.public_key) : nullptr;
     const bool is_owners = id && fc_hash_eq(id, &owner->id);
     const bool is_unused = !id && err == FC_OK;
     const bool is_leftover = is_unused && naming->is_takeover_key(naming->ctx, &key.public_key);
@@ -265,7 +265,7 @@ static void try_name(const struct naming *naming, struct fc_owner *owner, const 
  * because they are the temporary names of an unfinished recovery. */
 static void try_existing_names(const struct naming *naming)
 {
-    char **names = NULL;
+    char **names = nullptr;
     size_t count = 0;
     if (fc_home_keys(naming->home, "feed", &names, &count) != FC_OK)
         count = 0;
@@ -287,7 +287,7 @@ static const char *key_name_in(const struct fc_json_value *inventory, const stru
 {
     const char *hex = fc_hex_of(key);
     const char *name = fc_json_get_text(fc_json_get(inventory, "feed_keys"), hex);
-    return name && fc_home_name_fits(name) ? name : NULL;
+    return name && fc_home_name_fits(name) ? name : nullptr;
 }
 
 /* Tries the name in the backup's inventory, then the NAME of recovery-NAME.key unless that is
@@ -326,8 +326,8 @@ enum fc_exit fc_owners_choose_key_names(struct fc_cli *cli, const struct fc_ledg
                                   .owners = owners,
                                   .is_takeover_key = is_takeover_key,
                                   .ctx = ctx};
-    struct fc_config *config = NULL;
-    struct fc_error error = {0};
+    struct fc_config *config = nullptr;
+    struct fc_error error = {};
     enum fc_err err = fc_config_load(&cli->home, &config, &error);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/fedcat.yaml: %s", cli->home.path, error.text);

@@ -70,7 +70,7 @@ static inline const struct fc_owner *fc_owners_find(const struct fc_owners *owne
     for (size_t i = 0; i < owners->count; i++)
         if (fc_hash_eq(&owners->list[i].id, id))
             return &owners->list[i];
-    return NULL;
+    return nullptr;
 }
 
 /* Installs in the home each key of `owners->reading` that belongs to an owner. */

@@ -17,9 +17,9 @@
 
 /* A name of at least LONG_NAME_BYTES is cut to that length, and gets part of its hash. */
 enum { LONG_NAME_BYTES = 40, HASH_BYTES = 6 };
-_Static_assert(LONG_NAME_BYTES + 2 * HASH_BYTES + sizeof "--next-65535" - 1 <=
-                   FC_HOME_NAME_BYTES_MAX,
-               "a temporary name must be a valid key name");
+static_assert(LONG_NAME_BYTES + 2 * HASH_BYTES + sizeof "--next-65535" - 1 <=
+                  FC_HOME_NAME_BYTES_MAX,
+              "a temporary name must be a valid key name");
 
 /* A feed key consists of the key file and the two files of its signing counter. */
 static const char *const key_file_suffixes[] = {"", ".count0", ".count1"};
@@ -69,7 +69,7 @@ static enum fc_err read_name_file(const struct fc_home *home, const char *tempor
     char *path = name_file_path(home, temporary_name);
     if (!path)
         return FC_E_NOMEM;
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     const enum fc_err err = fc_file_read(path, FC_HOME_NAME_BYTES_MAX, &text);
     name[0] = 0;
     if (err == FC_OK && text.len > 0)
@@ -94,7 +94,7 @@ static void remove_name_file(const struct fc_home *home, const char *temporary_n
 static enum fc_err discard_incomplete(const char *path)
 {
     struct fc_keyfile key;
-    struct fc_counter *counter = NULL;
+    struct fc_counter *counter = nullptr;
     enum fc_err err = fc_keyfile_read(path, &key);
     if (err == FC_OK)
         err = fc_counter_open(path, &key.public_key, &counter);
@@ -103,7 +103,7 @@ static enum fc_err discard_incomplete(const char *path)
         return err;
 
     for (size_t i = 0; i < sizeof key_file_suffixes / sizeof key_file_suffixes[0]; i++) {
-        char *part = NULL;
+        char *part = nullptr;
         if (asprintf(&part, "%s%s", path, key_file_suffixes[i]) < 0)
             return FC_E_NOMEM;
         bool removed = unlink(part) == 0 || errno == ENOENT;
@@ -119,7 +119,7 @@ enum fc_exit fc_recovery_key_create(struct fc_cli *cli, const char *name, uint16
 {
     char temporary_name[FC_HOME_NAME_BYTES_MAX + 1];
     temporary_key_name(name, incarnation, temporary_name);
-    char *path = NULL;
+    char *path = nullptr;
     enum fc_err err = fc_home_create(&cli->home);
     if (err == FC_OK)
         err = fc_home_key_path(&cli->home, "feed", temporary_name, &path);
@@ -137,7 +137,7 @@ enum fc_exit fc_recovery_key_create(struct fc_cli *cli, const char *name, uint16
 enum fc_exit fc_recovery_key_install(struct fc_cli *cli, const char *name, uint16_t incarnation)
 {
     char temporary_name[FC_HOME_NAME_BYTES_MAX + 1];
-    char *new_path = NULL, *path = NULL, *retired = NULL;
+    char *new_path = nullptr, *path = nullptr, *retired = nullptr;
     temporary_key_name(name, incarnation, temporary_name);
     enum fc_err err = fc_home_key_path(&cli->home, "feed", temporary_name, &new_path);
     if (err == FC_OK && access(new_path, F_OK) != 0) {
@@ -148,7 +148,7 @@ enum fc_exit fc_recovery_key_install(struct fc_cli *cli, const char *name, uint1
     if (err == FC_OK)
         err = fc_home_key_path(&cli->home, "feed", name, &path);
     if (err == FC_OK && asprintf(&retired, "%s.retired-%u", path, incarnation - 1u) < 0) {
-        retired = NULL;
+        retired = nullptr;
         err = FC_E_NOMEM;
     }
     if (err == FC_OK)

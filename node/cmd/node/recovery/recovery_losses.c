@@ -41,7 +41,7 @@ static bool awaits_answer(const struct fc_catch_up *survey)
 static enum fc_err run_survey(struct fc_client *client, uint64_t until_us,
                               struct fc_catch_up *survey)
 {
-    const struct fc_owners nobody = {0};
+    const struct fc_owners nobody = {};
     enum fc_err err = fc_catch_up_poll(client, &nobody, true, survey);
     for (bool waits = true; err == FC_OK && waits;) {
         usleep(SURVEY_POLL_US);
@@ -62,7 +62,7 @@ struct comparison {
 static enum fc_err poll_branch(const struct comparison *comparison, const struct fc_key *peer,
                                bool restart, struct fc_unpack *in, enum fc_branch_state *state)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     fc_pack_array(&arguments, 3);
     fc_pack_bin(&arguments, fc_span(peer->b, sizeof peer->b));
     fc_message_put_hash(&arguments, comparison->participant);
@@ -129,7 +129,7 @@ enum fc_exit fc_recovery_losses_find(struct fc_cli *cli, const struct fc_hash *p
     const uint64_t begun_us = fc_clock_mono_us();
     struct comparison comparison = {
         .participant = participant, .until_us = begun_us + TOTAL_US, .out = out};
-    *out = (struct fc_recovery_losses){0};
+    *out = (struct fc_recovery_losses){};
     if (fc_client_open(cli, &comparison.client) != FC_OK)
         return cli->status;
     out->is_stopped = !fc_client_running(comparison.client);
@@ -211,13 +211,13 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct fc_recovery_loss
     struct fc_json *json = fc_json_create();
     struct fc_unpack in;
     fc_unpack_init(&in, fc_buf_span(&losses->entries));
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_bool(json, "surveyed", !losses->is_stopped && !losses->is_outdated);
     fc_json_array(json, "entries");
     for (uint32_t i = 0; i < losses->count; i++) {
         enum fc_difference kind;
         const struct fc_span key = read_difference(&in, &kind);
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_span(json, "key", key);
         fc_json_text(json, "effect", effects[kind].name);
         fc_json_end(json);

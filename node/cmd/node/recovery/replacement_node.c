@@ -43,7 +43,7 @@ static const struct fc_owner *owner_of(const struct plan *plan, const struct fc_
 {
     struct fc_node node;
     if (fc_ledger_node(plan->ledger, node_key, &node) != FC_OK)
-        return NULL;
+        return nullptr;
     return fc_owners_find(plan->announcement->owners, &node.participant);
 }
 
@@ -114,7 +114,7 @@ static const struct fc_owner *interrupted_operator(const struct plan *plan,
                                                    const struct fc_key *dead)
 {
     if (has_provisional_node(plan))
-        return NULL;
+        return nullptr;
     for (size_t i = 0; i < fc_ledger_record_count(plan->ledger); i++) {
         const struct fc_held *held = fc_ledger_record_at(plan->ledger, i);
         if (held->record.type != FC_RECORD_DESCRIPTOR || !held->descriptor.retired)
@@ -126,7 +126,7 @@ static const struct fc_owner *interrupted_operator(const struct plan *plan,
         if (owner && is_provisional(plan->ledger, held))
             return owner;
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Decides which node to retire and who operates the new one, and sets `dead`, `retires_dead_node`
@@ -142,8 +142,8 @@ static enum fc_exit find_dead_node(struct plan *plan)
             fc_json_get_hex32(announcement->inventory, "node_key", plan->dead.b) == FC_OK;
     else if (!replaces_none)
         has_named_node = fc_cli_key(announcement->replaces, &plan->dead) == FC_OK;
-    plan->node_owner = has_named_node ? owner_of(plan, &plan->dead) : NULL;
-    plan->retires_dead_node = plan->node_owner != NULL;
+    plan->node_owner = has_named_node ? owner_of(plan, &plan->dead) : nullptr;
+    plan->retires_dead_node = plan->node_owner != nullptr;
     if (plan->retires_dead_node)
         return FC_EXIT_OK;
 
@@ -159,7 +159,7 @@ static enum fc_exit find_dead_node(struct plan *plan)
     }
 
     if (!announcement->replaces)
-        plan->node_owner = interrupted_operator(plan, NULL);
+        plan->node_owner = interrupted_operator(plan, nullptr);
     else if (has_named_node)
         plan->node_owner = interrupted_operator(plan, &plan->dead);
     if (plan->node_owner)
@@ -273,7 +273,7 @@ static enum fc_exit add_records(struct plan *plan)
 {
     struct fc_participant found;
     struct fc_node self;
-    struct fc_buf records = {0};
+    struct fc_buf records = {};
     bool known = fc_ledger_node(plan->ledger, &plan->announcement->node_key, &self) == FC_OK;
     enum fc_exit status = FC_EXIT_OK;
     if (known)
@@ -299,7 +299,7 @@ static enum fc_exit add_records(struct plan *plan)
 
     status = sign_records(plan, in_force, &records);
     if (status == FC_EXIT_OK)
-        status = fc_governance_submit(plan->cli, fc_buf_span(&records), NULL);
+        status = fc_governance_submit(plan->cli, fc_buf_span(&records), nullptr);
     if (status == FC_EXIT_OK && plan->retires_dead_node)
         fc_cli_note(plan->cli, "retired the old node %.16s...", fc_hex_of(&plan->dead));
     fc_buf_finish(&records);
@@ -312,7 +312,7 @@ static enum fc_exit add_records(struct plan *plan)
 static void collect_announcement(const struct fc_ledger *ledger, const struct fc_node *self,
                                  struct fc_buf *out)
 {
-    const struct fc_certificate *signer = NULL;
+    const struct fc_certificate *signer = nullptr;
     for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
         const struct fc_held *held = fc_ledger_record_at(ledger, i);
         if (held->record.type == FC_RECORD_CERTIFICATE && held->certificate.r > 0 &&
@@ -336,15 +336,15 @@ static void collect_announcement(const struct fc_ledger *ledger, const struct fc
 enum fc_exit fc_announce_node(struct fc_cli *cli, const struct fc_announcement *announcement,
                               struct fc_buf *records)
 {
-    struct fc_config *config = NULL;
-    struct fc_ledger *ledger = NULL;
+    struct fc_config *config = nullptr;
+    struct fc_ledger *ledger = nullptr;
     struct fc_node self;
-    struct fc_error error = {0};
+    struct fc_error error = {};
     enum fc_err err = fc_config_load(&cli->home, &config, &error);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/fedcat.yaml: %s", cli->home.path, error.text);
 
-    enum fc_exit status = fc_governance_open(cli, NULL, &ledger);
+    enum fc_exit status = fc_governance_open(cli, nullptr, &ledger);
     struct plan plan = {
         .cli = cli, .announcement = announcement, .ledger = ledger, .config = config};
     if (status == FC_EXIT_OK)
@@ -354,7 +354,7 @@ enum fc_exit fc_announce_node(struct fc_cli *cli, const struct fc_announcement *
 
     /* Reload the ledger, which now has the new records. */
     if (status == FC_EXIT_OK)
-        status = fc_governance_open(cli, NULL, &ledger);
+        status = fc_governance_open(cli, nullptr, &ledger);
     if (status != FC_EXIT_OK)
         return status;
     if (fc_ledger_node(ledger, &announcement->node_key, &self) == FC_OK && self.descriptor)

@@ -33,7 +33,7 @@ void fc_restore_check_values(struct argp_state *state, struct fc_restore *input)
         if (input->via_count > FC_RESTORE_VIA_OPTIONS)
             argp_error(state, "too many URLs");
         input->via[input->via_count++] = input->path;
-        input->path = NULL;
+        input->path = nullptr;
     }
     if (input->charter && input->via_count == 0)
         argp_error(state, "--charter needs a member's URL; without one, use fedcat charter pin");
@@ -135,7 +135,7 @@ static void explain_manual_delivery(const struct fc_cli *cli)
 static enum fc_exit announce(struct fc_cli *cli, const struct fc_announcement *announcement,
                              struct fc_recovery_members *members, bool *delivered)
 {
-    struct fc_buf records = {0};
+    struct fc_buf records = {};
     char *path = fc_home_path(&cli->home, "new-node.fcr");
     enum fc_exit status = path ? fc_announce_node(cli, announcement, &records)
                                : fc_cli_fail(cli, FC_E_NOMEM, "%s", cli->home.path);
@@ -154,8 +154,8 @@ static enum fc_exit announce(struct fc_cli *cli, const struct fc_announcement *a
  * not final until the node has caught up. */
 static enum fc_exit identify_owners(struct fc_cli *cli, struct fc_owners *owners)
 {
-    struct fc_ledger *ledger = NULL;
-    enum fc_exit status = fc_governance_open(cli, NULL, &ledger);
+    struct fc_ledger *ledger = nullptr;
+    enum fc_exit status = fc_governance_open(cli, nullptr, &ledger);
     if (status == FC_EXIT_OK)
         status = fc_owners_identify(cli, ledger, false, owners);
     fc_ledger_destroy(ledger);
@@ -251,11 +251,11 @@ static enum fc_exit restore(struct fc_cli *cli, const struct fc_restore *input,
 
 enum fc_exit fc_restore_run(struct fc_cli *cli, const struct fc_restore *input)
 {
-    struct fc_owners owners = {0};
+    struct fc_owners owners = {};
     struct fc_recovery_members members = {.token_file = input->token_file,
                                           .charter = input->charter};
     struct fc_restore resolved = *input;
-    char *backup = NULL;
+    char *backup = nullptr;
     enum fc_exit status =
         input->path ? fc_backup_series_find(cli, input->path, &backup) : FC_EXIT_OK;
     if (backup && strcmp(backup, input->path) != 0)

@@ -34,8 +34,8 @@ struct fc_restore {
      "The key of the dead node, or the word none; needed only if the command cannot tell", \
      FC_TEXT(restore.replaces)}, \
     FC_TAKEOVER_OPTIONS(restore), \
-    {"force", 'f', NULL, "Move an existing store aside", FC_FLAG(restore.force)}, \
-    FC_ARGUMENT(restore.path, NULL)
+    {"force", 'f', nullptr, "Move an existing store aside", FC_FLAG(restore.force)}, \
+    FC_ARGUMENT(restore.path, nullptr)
 /* clang-format on */
 
 /* For a command's `check`: validates the options' values. A URL in place of the backup becomes a

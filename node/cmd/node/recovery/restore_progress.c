@@ -19,7 +19,7 @@ enum fc_err fc_restoring_hash_backup(const char *backup, struct fc_hash *id)
 {
     uint8_t block[sizeof id->b + CHUNK_BYTES]; /* the hash so far, then the next chunk */
     char *path = fc_path_join(backup, "store/data.mdb");
-    FILE *file = path ? fopen(path, "rbe") : NULL;
+    FILE *file = path ? fopen(path, "rbe") : nullptr;
     enum fc_err err = file ? FC_OK : fc_file_error(errno);
     free(path);
     *id = (struct fc_hash){{0}};
@@ -51,7 +51,7 @@ enum fc_err fc_restoring_begin(const struct fc_home *home, const struct fc_hash 
 
 bool fc_restoring_is_unfinished(const struct fc_home *home, const struct fc_hash *id)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     char line[LINE_BYTES];
     /* A guided restore is unfinished for as long as its line exists. Any other restore leaves its
      * line behind, and is unfinished only until the node has caught up with its peers. */

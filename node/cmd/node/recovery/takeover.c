@@ -71,7 +71,8 @@ static bool was_created_here(const struct session *session, const struct fc_key 
     char line[LINE_BYTES];
     format_taken_line(session, key, line);
     return session->taken_lines.len > 0 &&
-           memmem(session->taken_lines.data, session->taken_lines.len, line, sizeof line) != NULL;
+           memmem(session->taken_lines.data, session->taken_lines.len, line, sizeof line) !=
+               nullptr;
 }
 
 static enum fc_exit record_created_key(struct session *session, const struct fc_key *key)
@@ -91,10 +92,10 @@ static enum fc_exit record_created_key(struct session *session, const struct fc_
  * outranks everything that the old key signs. */
 static enum fc_err sign_empty_version(const struct session *session, const struct fc_hash *id)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     const struct fc_write write = {.asker = FC_ASKER_OWNER, .participant = *id};
     const enum fc_verb verb = fc_write_pack(&write, &arguments);
-    return fc_client_call(session->client, verb, &arguments, NULL);
+    return fc_client_call(session->client, verb, &arguments, nullptr);
 }
 
 /* Gives the feed a new key. The old key's versions stay valid up to `last_kept`. */
@@ -102,8 +103,8 @@ static enum fc_exit recover_feed(struct session *session, const struct fc_owner 
                                  fc_version last_kept)
 {
     struct fc_cli *cli = session->cli;
-    struct fc_certificate next = {0};
-    struct fc_buf record = {0};
+    struct fc_certificate next = {};
+    struct fc_buf record = {};
     enum fc_exit status = fc_recovery_draft(cli, session->ledger, &owner->id, last_kept, 0, &next);
     /* If versions may be lost, the groups may be out of date, so this suspends restricted
      * publishing. */
@@ -140,13 +141,13 @@ static void report_feed(const struct session *session, const struct fc_owner *ow
 {
     char version[FC_VERSION_TEXT_BYTES], date[FC_DATE_TEXT_BYTES];
     bool has_version = kept && kept->version != 0;
-    fc_json_object(session->json, NULL);
+    fc_json_object(session->json, nullptr);
     fc_json_hash(session->json, "participant", &owner->id);
     fc_json_span(session->json, "name", name);
     fc_json_text(session->json, "key", owner->name);
-    fc_json_bool(session->json, "recovered", kept != NULL);
+    fc_json_bool(session->json, "recovered", kept != nullptr);
     fc_json_text(session->json, "kept",
-                 has_version ? fc_version_text(kept->version, version) : NULL);
+                 has_version ? fc_version_text(kept->version, version) : nullptr);
     fc_json_time(session->json, "kept_signed", has_version ? kept->time_ms : 0);
     fc_json_end(session->json);
 
@@ -179,7 +180,7 @@ static enum fc_exit take_over_feed(struct session *session, const struct fc_owne
         was_created_here(session, &certificate->feed_key)) {
         err = sign_empty_version(session, &owner->id);
         if (err == FC_OK || err == FC_E_PASSPHRASE) {
-            report_feed(session, owner, certificate->name, NULL);
+            report_feed(session, owner, certificate->name, nullptr);
             return FC_EXIT_OK;
         }
     }
@@ -227,7 +228,7 @@ static enum fc_exit open_session(struct session *session)
     const struct fc_takeover *takeover = session->takeover;
     struct fc_cli *cli = session->cli;
     struct fc_keyfile key;
-    struct fc_node self = {0};
+    struct fc_node self = {};
     char *key_path = fc_home_path(&cli->home, "keys/node.key");
     session->taken_path = fc_home_path(&cli->home, "taken-over");
     enum fc_err err = FC_E_NOMEM;
@@ -277,8 +278,8 @@ static bool was_taken_over(const struct session *session, const struct fc_owner 
 static enum fc_exit reauthorise_nodes(const struct session *session, const struct fc_config *config,
                                       const struct fc_owner *owner)
 {
-    struct fc_buf records = {0};
-    char *path = NULL;
+    struct fc_buf records = {};
+    char *path = nullptr;
     enum fc_exit status = fc_cli_key_path(session->cli, "feed", owner->name, &path);
     const struct fc_kept_nodes kept = {
         .client = session->client,
@@ -286,7 +287,7 @@ static enum fc_exit reauthorise_nodes(const struct session *session, const struc
         .participant = owner->id,
         .key_path = path,
         .key_name = owner->name,
-        .self = fc_hash_eq(&owner->id, &session->operator_id) ? &session->node_key : NULL};
+        .self = fc_hash_eq(&owner->id, &session->operator_id) ? &session->node_key : nullptr};
     if (status == FC_EXIT_OK)
         status = fc_kept_nodes_sign(session->cli, session->ledger, &kept, &records);
     fc_buf_finish(&records);
@@ -300,8 +301,8 @@ static enum fc_exit finish_feeds(struct session *session)
 {
     struct fc_cli *cli = session->cli;
     const struct fc_owners *owners = session->takeover->owners;
-    struct fc_config *config = NULL;
-    struct fc_error error = {0};
+    struct fc_config *config = nullptr;
+    struct fc_error error = {};
 
     /* Reload the ledger, which now has the recoveries. */
     fc_ledger_destroy(session->ledger);
@@ -486,12 +487,12 @@ static void report_losses(const struct session *session, const struct fc_catch_u
 
 enum fc_exit fc_takeover_run(struct fc_cli *cli, struct fc_takeover *takeover)
 {
-    struct fc_catch_up catch_up = {0};
+    struct fc_catch_up catch_up = {};
     struct session session = {.cli = cli, .takeover = takeover, .json = fc_json_create()};
     enum fc_exit status = FC_EXIT_OK;
     if (!takeover->caught_up && !takeover->has_no_peers)
         status = catch_up_with_peers(cli, takeover, &catch_up);
-    fc_json_object(session.json, NULL);
+    fc_json_object(session.json, nullptr);
     fc_json_uint(session.json, "peers", catch_up.current_peers);
     fc_catch_up_json(&catch_up, session.json);
     if (status == FC_EXIT_OK)

@@ -30,12 +30,12 @@ struct fc_takeover {
  * holds the values. */
 /* clang-format off */
 #define FC_TAKEOVER_OPTIONS(options) \
-    {"stolen", 0, NULL, \
+    {"stolen", 0, nullptr, \
      "The old machine was stolen: also withdraw the reading keys, and replace them", \
      FC_FLAG(options.stolen)}, \
     {"wait", 0, "DURATION", "Wait this long for nodes that do not answer (default: 2m)", \
      FC_DURATION(options.wait_ms)}, \
-    {"caught-up", 0, NULL, \
+    {"caught-up", 0, nullptr, \
      "Do not ask other nodes for newer versions; any that they hold are lost", \
      FC_FLAG(options.caught_up)}
 /* clang-format on */

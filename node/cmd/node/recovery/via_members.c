@@ -27,7 +27,7 @@ enum fc_exit fc_members_open(struct fc_recovery_members *members, struct fc_cli 
  * if a peer had sent it. */
 static enum fc_exit store_records(struct fc_cli *cli, struct fc_record_file *file)
 {
-    struct fc_client *client = NULL;
+    struct fc_client *client = nullptr;
     enum fc_err err = fc_record_file_split(file);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "cannot read the member's records");
@@ -68,11 +68,11 @@ enum fc_exit fc_members_fetch(struct fc_recovery_members *members)
     enum fc_exit status = fc_join_enter(join), fetch_status = FC_EXIT_OK;
     bool fetched = false;
     for (size_t i = 0; i < join->count && status == FC_EXIT_OK; i++) {
-        struct fc_record_file file = {0};
+        struct fc_record_file file = {};
         if (join->addresses[i].status != FC_EXIT_OK)
             continue;
         fetch_status = fc_member_fetch_records(join->addresses[i].member, members->token_file,
-                                               &file.bytes, NULL);
+                                               &file.bytes, nullptr);
         if (fetch_status == FC_EXIT_OK)
             status = store_records(join->cli, &file);
         fetched = fetched || fetch_status == FC_EXIT_OK;

@@ -11,11 +11,11 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"dry-run", 0, NULL, "Only say what is wrong and what would be done, and verify BACKUP",
+    {"dry-run", 0, nullptr, "Only say what is wrong and what would be done, and verify BACKUP",
      FC_FLAG(is_dry_run)},
-    {"yes", 'y', NULL, "Go ahead without asking. This never confirms a key or the time",
+    {"yes", 'y', nullptr, "Go ahead without asking. This never confirms a key or the time",
      FC_FLAG(says_yes)},
-    {"keep-key", 0, NULL,
+    {"keep-key", 0, nullptr,
      "State that nobody else has the feed keys, and that no copy of this machine runs",
      FC_FLAG(keeps_key)},
     {"recovery", 0, "KEY",
@@ -117,7 +117,7 @@ static enum fc_exit repair_with_json(struct fc_repair *repair)
         return fc_cli_fail(cli, FC_E_IO, "cannot redirect the output");
     cli->json = false;
     repair->json = fc_json_create();
-    fc_json_object(repair->json, NULL);
+    fc_json_object(repair->json, nullptr);
     fc_json_array(repair->json, "findings");
     const enum fc_exit status = repair_and_report(repair);
     fc_json_end(repair->json);

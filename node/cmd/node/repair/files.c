@@ -105,7 +105,7 @@ static enum fc_exit create_empty_store(const struct fc_repair *repair)
 /* A node copies its local takedowns when it starts, which it may not have done since an upgrade. */
 static void save_local_takedowns(struct fc_cli *cli)
 {
-    struct fc_replica *replica = NULL;
+    struct fc_replica *replica = nullptr;
     char *path = fc_home_path(&cli->home, "store");
     if (path && fc_home_has(&cli->home, "store/data.mdb") &&
         fc_backup_open_store(path, &replica) == FC_OK &&
@@ -182,9 +182,9 @@ static enum fc_exit replace_machine(struct fc_repair *repair, struct fc_finding 
 static bool is_unknown_node(struct fc_cli *cli)
 {
     const struct fc_key node_key = fc_identity_key(&cli->home, "node", "");
-    struct fc_ledger *ledger = NULL;
+    struct fc_ledger *ledger = nullptr;
     struct fc_participant owner;
-    fc_governance_try(cli, NULL, &ledger);
+    fc_governance_try(cli, nullptr, &ledger);
     const bool is_unknown = ledger && !fc_node_operator(&cli->home, ledger, &node_key, &owner) &&
                             !fc_home_has(&cli->home, "feed-keys.json");
     fc_ledger_destroy(ledger);
@@ -232,9 +232,9 @@ static enum fc_exit check_store(struct fc_repair *repair, enum soundness *out)
 {
     struct fc_cli *cli = repair->cli;
     struct fc_message_status node;
-    struct fc_lmdb_damage damage = {0};
-    struct fc_client *client = NULL;
-    struct fc_buf arguments = {0};
+    struct fc_lmdb_damage damage = {};
+    struct fc_client *client = nullptr;
+    struct fc_buf arguments = {};
     struct fc_unpack in;
     enum fc_err err = fc_client_open_unless_damaged(cli, &damage, &client);
     if (err == FC_E_CORRUPT) {
@@ -266,7 +266,7 @@ static enum fc_exit check_store(struct fc_repair *repair, enum soundness *out)
  */
 static enum fc_exit verify_and_repair(const struct fc_repair *repair)
 {
-    static const char *const arguments[] = {"--repair", NULL};
+    static const char *const arguments[] = {"--repair", nullptr};
     enum fc_exit status = fc_repair_run_command(repair, &fc_command_verify, arguments);
     if (status == FC_EXIT_OK && fc_damage_mark_is_set(&repair->cli->home))
         status = FC_EXIT_FAILED;
@@ -319,7 +319,7 @@ enum fc_exit fc_repair_damaged_store(struct fc_repair *repair)
 
 enum fc_exit fc_repair_erasure(struct fc_repair *repair)
 {
-    static const char *const no_arguments[] = {NULL};
+    static const char *const no_arguments[] = {nullptr};
     struct fc_finding finding;
     bool is_overdue;
     const enum fc_exit status = fc_repair_find_condition(repair, FC_REPAIR_ERASE, &is_overdue);

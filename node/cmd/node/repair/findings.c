@@ -75,7 +75,7 @@ void fc_finding_end(struct fc_repair *repair, const struct fc_finding *finding, 
         repair->repaired++;
     else
         repair->left++;
-    fc_json_object(repair->json, NULL);
+    fc_json_object(repair->json, nullptr);
     fc_json_text(repair->json, "step", step_names[finding->step]);
     fc_json_text(repair->json, "problem", finding->problem);
     fc_json_text(repair->json, "action", finding->action);
@@ -108,8 +108,8 @@ enum fc_exit fc_repair_run_command(const struct fc_repair *repair, const struct 
 /* `*list` is NULL if the node's release has no conditions. */
 static enum fc_exit fetch_conditions(const struct fc_repair *repair, struct fc_json_value **list)
 {
-    struct fc_client *client = NULL;
-    *list = NULL;
+    struct fc_client *client = nullptr;
+    *list = nullptr;
     if (fc_client_open(repair->cli, &client) != FC_OK)
         return repair->cli->status;
     *list = fc_status_conditions_fetch(client);

@@ -34,7 +34,7 @@ static enum fc_err read_head(struct fc_unpack *in, visit_head *visit, void *ctx,
     if (err != FC_OK)
         return err;
     *version = item.head.version;
-    visit(ctx, &item.head, item.ops.len > 0 ? &ops : NULL);
+    visit(ctx, &item.head, item.ops.len > 0 ? &ops : nullptr);
     return FC_OK;
 }
 
@@ -185,7 +185,7 @@ static void compare_ops(void *ctx, const struct fc_head *head, struct fc_ops *op
 {
     struct entries *entries = ctx;
     for (struct fc_op op; ops && fc_ops_next(ops, &op);) {
-        struct current_entry *entry = NULL;
+        struct current_entry *entry = nullptr;
         if (entries->count > 0)
             entry = bsearch(&op.key_hash, entries->list, entries->count, sizeof *entries->list,
                             compare_key_hashes);
@@ -267,8 +267,8 @@ enum fc_exit fc_forgotten_print_feed(const struct fc_repair *repair, struct fc_c
 enum fc_exit fc_forgotten_print_access(const struct fc_repair *repair)
 {
     const struct fc_home *home = &repair->cli->home;
-    struct fc_token *tokens = NULL;
-    struct fc_grant *grants = NULL;
+    struct fc_token *tokens = nullptr;
+    struct fc_grant *grants = nullptr;
     size_t token_count = 0, grant_count = 0;
     enum fc_err err = fc_token_list(home, &tokens, &token_count);
     if (err == FC_OK)

@@ -53,7 +53,7 @@ static enum fc_exit show_other_branch(struct fc_cli *cli, const struct fc_own_fe
 static enum fc_exit show_feed(const struct fc_repair *repair, const struct fc_ledger *ledger,
                               const struct fc_own_feed *feed)
 {
-    struct fc_client *client = NULL;
+    struct fc_client *client = nullptr;
     fc_repair_say("feed", "%s: %s", feed->name, feed->problem);
     if (fc_client_open(repair->cli, &client) != FC_OK)
         return repair->cli->status;
@@ -66,8 +66,8 @@ static enum fc_exit show_feed(const struct fc_repair *repair, const struct fc_le
 
 static enum fc_exit show_feeds(const struct fc_repair *repair, const struct fc_own_feeds *feeds)
 {
-    struct fc_ledger *ledger = NULL;
-    enum fc_exit status = fc_governance_open(repair->cli, NULL, &ledger);
+    struct fc_ledger *ledger = nullptr;
+    enum fc_exit status = fc_governance_open(repair->cli, nullptr, &ledger);
     for (size_t i = 0; i < feeds->count && status == FC_EXIT_OK; i++)
         if (is_out_of_step(&feeds->list[i]))
             status = show_feed(repair, ledger, &feeds->list[i]);
@@ -98,13 +98,13 @@ static bool is_confirmed(const struct fc_repair *repair)
 static enum fc_err submit_skip(struct fc_client *client, const struct fc_counter *counter)
 {
     const struct fc_counter_state *last = fc_counter_state(counter);
-    struct fc_buf delta = {0}, arguments = {0};
+    struct fc_buf delta = {}, arguments = {};
     enum fc_err err = fc_delta_write(last->head_record, last->ops, &delta);
     if (err == FC_OK) {
         fc_pack_array(&arguments, 2);
         fc_pack_bin(&arguments, fc_buf_span(&delta));
-        fc_message_put_contents(&arguments, NULL, 0);
-        err = fc_client_call(client, FC_VERB_SUBMIT_DELTA, &arguments, NULL);
+        fc_message_put_contents(&arguments, nullptr, 0);
+        err = fc_client_call(client, FC_VERB_SUBMIT_DELTA, &arguments, nullptr);
     }
     fc_buf_finish(&delta);
     return err;
@@ -123,7 +123,7 @@ static enum fc_err record_in_audit_log(const struct fc_home *home, const struct 
 static enum fc_err sign_skip(const struct fc_home *home, struct fc_client *client,
                              const struct fc_own_feed *feed, struct fc_author_key *key)
 {
-    struct fc_buf arguments = {0}, record = {0};
+    struct fc_buf arguments = {}, record = {};
     struct fc_unpack in;
     fc_pack_array(&arguments, 3);
     fc_message_put_hash(&arguments, &feed->participant);
@@ -140,7 +140,7 @@ static enum fc_err sign_skip(const struct fc_home *home, struct fc_client *clien
         err = record_in_audit_log(home, feed);
     if (err == FC_OK) {
         fc_counter_allow_skip(key->counter);
-        err = fc_author_sign_head(key, head_body, ops, NULL, 0, &record);
+        err = fc_author_sign_head(key, head_body, ops, nullptr, 0, &record);
     }
     fc_buf_finish(&record);
     return err;
@@ -155,7 +155,7 @@ static enum fc_exit prepare_checks(const struct fc_repair *repair, struct fc_cli
     const bool holds_all_versions =
         !repair->options->caught_up && !feed->is_forked && feed->last_signed <= feed->held.version;
     enum fc_exit status = fc_groups_before_recovery(repair->cli, client, &feed->participant,
-                                                    holds_all_versions, (struct fc_span){0});
+                                                    holds_all_versions, (struct fc_span){});
     if (status == FC_EXIT_OK)
         status = fc_backup_sources_after_rollback(repair->cli, client, ledger, &feed->participant,
                                                   feed->last_signed);
@@ -170,7 +170,7 @@ static enum fc_exit continue_with_key(const struct fc_repair *repair,
                                       struct fc_author_key *key)
 {
     struct fc_cli *cli = repair->cli;
-    struct fc_client *client = NULL;
+    struct fc_client *client = nullptr;
     char version[FC_VERSION_TEXT_BYTES];
     if (fc_client_open(cli, &client) != FC_OK)
         return cli->status;
@@ -203,8 +203,8 @@ static enum fc_exit continue_with_key(const struct fc_repair *repair,
 static enum fc_exit continue_feed(const struct fc_repair *repair, const struct fc_ledger *ledger,
                                   const struct fc_own_feed *feed)
 {
-    struct fc_author_key key = {0};
-    char *path = NULL;
+    struct fc_author_key key = {};
+    char *path = nullptr;
     enum fc_exit status = fc_cli_key_path(repair->cli, "feed", feed->key_name, &path);
     if (status == FC_EXIT_OK &&
         fc_passphrase_open_key(repair->cli, path, &key.key, &status) == FC_OK)
@@ -227,7 +227,7 @@ static enum fc_exit finish(const struct fc_repair *repair, const struct fc_own_f
         return cli->status;
     for (size_t i = 0; i < feeds->count && status == FC_EXIT_OK; i++)
         if (is_out_of_step(&feeds->list[i]))
-            status = fc_groups_resume(cli, wait.client, &feeds->list[i].participant, NULL);
+            status = fc_groups_resume(cli, wait.client, &feeds->list[i].participant, nullptr);
     fc_gap_report_warn(cli, wait.client, FC_GAP_READING_KEY_MISSING, FC_GAP_GROUPS_UNCONFIRMED);
     fc_backup_sources_report(cli, true);
     if (repair->node.current_peers > 0 && fc_peer_wait_replicated(&wait) != FC_OK)
@@ -239,8 +239,8 @@ static enum fc_exit finish(const struct fc_repair *repair, const struct fc_own_f
 /* A failure for one feed does not stop the others. */
 static enum fc_exit continue_feeds(const struct fc_repair *repair, const struct fc_own_feeds *feeds)
 {
-    struct fc_ledger *ledger = NULL;
-    enum fc_exit status = fc_governance_open(repair->cli, NULL, &ledger);
+    struct fc_ledger *ledger = nullptr;
+    enum fc_exit status = fc_governance_open(repair->cli, nullptr, &ledger);
     for (size_t i = 0; ledger && i < feeds->count; i++)
         if (is_out_of_step(&feeds->list[i]) &&
             continue_feed(repair, ledger, &feeds->list[i]) != FC_EXIT_OK)
@@ -262,7 +262,7 @@ static enum fc_exit store_signed_skips(struct fc_repair *repair, const struct fc
             continue;
         fc_finding_begin(&finding, FC_REPAIR_KEEP_KEY, "the repair of %s was interrupted",
                          feeds->list[i].name);
-        status = continue_feed(repair, NULL, &feeds->list[i]);
+        status = continue_feed(repair, nullptr, &feeds->list[i]);
         fc_finding_end(repair, &finding, status == FC_EXIT_OK);
     }
     return status;
@@ -270,7 +270,7 @@ static enum fc_exit store_signed_skips(struct fc_repair *repair, const struct fc
 
 static bool is_gate_open(struct fc_cli *cli)
 {
-    struct fc_client *client = NULL;
+    struct fc_client *client = nullptr;
     struct fc_signing_report report;
     const bool is_open = fc_client_open(cli, &client) == FC_OK &&
                          fc_client_signing(client, false, &report) == FC_OK &&

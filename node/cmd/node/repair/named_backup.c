@@ -14,7 +14,7 @@ static enum fc_exit verify(struct fc_cli *cli, const char *path, struct fc_repli
 {
     struct fc_error damage;
     struct fc_digest digest;
-    struct fc_backup_age age = {0};
+    struct fc_backup_age age = {};
     char date[FC_DATE_TEXT_BYTES];
     /* The index is not checked, because a node rebuilds one that does not fit. */
     enum fc_err err = fc_backup_verify(replica, false, &damage);
@@ -25,7 +25,7 @@ static enum fc_exit verify(struct fc_cli *cli, const char *path, struct fc_repli
     err = fc_replica_digest(replica, &digest);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", path);
-    (void)fc_backup_state(path, &(struct fc_key){0}, &age);
+    (void)fc_backup_state(path, &(struct fc_key){}, &age);
     fc_repair_say("backup", "%s is sound: %" PRIu64 " entries in %" PRIu64 " feeds%s%s", path,
                   digest.entries, digest.feeds, age.time_ms ? ", made " : "",
                   age.time_ms ? fc_date_text(age.time_ms, date) : "");
@@ -35,7 +35,7 @@ static enum fc_exit verify(struct fc_cli *cli, const char *path, struct fc_repli
 static enum fc_exit open_and_verify(struct fc_cli *cli, const char *path)
 {
     struct fc_cli backup;
-    struct fc_client *client = NULL;
+    struct fc_client *client = nullptr;
     enum fc_exit status = fc_other_home_open(cli, path, &backup);
     if (status == FC_EXIT_OK && fc_client_open(&backup, &client) != FC_OK)
         status = backup.status;
@@ -52,7 +52,7 @@ static enum fc_exit open_and_verify(struct fc_cli *cli, const char *path)
 
 enum fc_exit fc_repair_check_backup(const struct fc_repair *repair)
 {
-    char *path = NULL;
+    char *path = nullptr;
     if (!repair->options->path)
         return FC_EXIT_OK;
     enum fc_exit status = fc_backup_series_find(repair->cli, repair->options->path, &path);

@@ -28,7 +28,7 @@ static const struct fc_own_feed *find_feed(const struct fc_own_feeds *feeds,
     for (size_t i = 0; i < feeds->count; i++)
         if (fc_hash_eq(&feeds->list[i].participant, id))
             return &feeds->list[i];
-    return NULL;
+    return nullptr;
 }
 
 static void find_operator(struct replacement *replacement)
@@ -56,10 +56,10 @@ static bool needs_new_key(const struct fc_repair *repair, const struct fc_own_fe
 /* The path of this recovery key in keys/, on the heap; or NULL. */
 static char *find_recovery_key(const struct fc_home *home, const struct fc_key *wanted)
 {
-    char **names = NULL, *path = NULL;
+    char **names = nullptr, *path = nullptr;
     size_t count = 0;
     if (fc_home_keys(home, "recovery", &names, &count) != FC_OK)
-        return NULL;
+        return nullptr;
     for (size_t i = 0; i < count && !path; i++) {
         struct fc_keyfile key;
         if (fc_home_key_read(home, "recovery", names[i], &key) == FC_OK &&
@@ -82,7 +82,7 @@ static enum fc_exit open_keys_in_home(struct replacement *replacement)
         const struct fc_own_feed *feed = &replacement->feeds.list[i];
         if (needs_new_key(repair, feed))
             paths[count] = find_recovery_key(&repair->cli->home, &feed->recovery_key);
-        count += paths[count] != NULL;
+        count += paths[count] != nullptr;
     }
     enum fc_exit status = FC_EXIT_OK;
     if (count > 0)
@@ -133,7 +133,7 @@ static enum fc_exit choose_owners(struct replacement *replacement)
         return status;
     status = fc_owners_identify(cli, replacement->ledger, true, owners);
     if (status == FC_EXIT_OK)
-        fc_owners_leave_out(cli, owners, keeps_its_key, replacement, NULL);
+        fc_owners_leave_out(cli, owners, keeps_its_key, replacement, nullptr);
     owners->left_out = 0; /* a key that this repair does not need is no failure */
     return status;
 }
@@ -234,7 +234,7 @@ static enum fc_exit rejoin(struct replacement *replacement)
     const enum fc_exit status =
         fc_repair_run_command(replacement->repair, &fc_command_recover, arguments);
     fc_owners_leave_out(replacement->repair->cli, &replacement->owners, is_operator, replacement,
-                        NULL);
+                        nullptr);
     return status;
 }
 
@@ -307,7 +307,7 @@ enum fc_exit fc_repair_replace_keys(struct fc_repair *repair)
     struct replacement replacement = {.repair = repair};
     enum fc_exit status = fc_own_feeds_examine(repair, &replacement.feeds);
     if (status == FC_EXIT_OK)
-        status = fc_governance_open(repair->cli, NULL, &replacement.ledger);
+        status = fc_governance_open(repair->cli, nullptr, &replacement.ledger);
     if (status == FC_EXIT_OK) {
         find_operator(&replacement);
         status = choose_owners(&replacement);

@@ -23,7 +23,7 @@ static enum fc_err drop_feed(struct fc_replica *replica, const struct fc_hash *p
 static enum fc_exit take_hubs_copy(struct fc_repair *repair, const struct fc_submissions *state)
 {
     struct fc_cli *cli = repair->cli;
-    struct fc_client *client = NULL;
+    struct fc_client *client = nullptr;
     struct fc_finding finding;
     if (fc_client_open(cli, &client) != FC_OK)
         return cli->status;
@@ -62,7 +62,7 @@ static enum fc_exit has_unusable_key(const struct fc_repair *repair, bool *out)
 enum fc_exit fc_repair_nodeless_home(struct fc_repair *repair, bool *needs_node)
 {
     const struct fc_restore *options = repair->options;
-    struct fc_submissions state = {0};
+    struct fc_submissions state = {};
     enum fc_exit status = FC_EXIT_OK;
     *needs_node = true;
     (void)fc_submissions_read(&repair->cli->home, &state);

@@ -41,7 +41,7 @@ static struct fc_own_feed *find_or_add(struct fc_own_feeds *feeds,
         if (fc_hash_eq(&feeds->list[i].participant, &owner->id))
             return &feeds->list[i];
     if (!fc_list_room(feeds->list, feeds->count, feeds->cap))
-        return NULL;
+        return nullptr;
     struct fc_own_feed *feed = &feeds->list[feeds->count++];
     *feed = (struct fc_own_feed){.participant = owner->id,
                                  .feed_key = certificate->feed_key,
@@ -102,7 +102,7 @@ static void note_problem(void *ctx, const struct fc_key_problem *problem)
 /* A node of an earlier release does not know the request, and is refused later. */
 static void check_offered_heads(const struct examination *examination, struct fc_own_feed *feed)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     struct fc_unpack in;
     fc_pack_array(&arguments, 1);
     fc_message_put_hash(&arguments, &feed->participant);
@@ -122,8 +122,8 @@ static void check_offered_heads(const struct examination *examination, struct fc
 
 static enum fc_err check_counter(const struct examination *examination, struct fc_own_feed *feed)
 {
-    struct fc_counter *counter = NULL;
-    char *path = NULL;
+    struct fc_counter *counter = nullptr;
+    char *path = nullptr;
     enum fc_err err = fc_home_key_path(&examination->cli->home, "feed", feed->key_name, &path);
     if (err == FC_OK)
         err = fc_counter_open_to_read(path, &feed->feed_key, &counter);
@@ -198,7 +198,7 @@ static enum fc_err examine_feed(const struct examination *examination, struct fc
 static enum fc_err list_feeds(const struct examination *examination)
 {
     const struct fc_home *home = &examination->cli->home;
-    char **names = NULL;
+    char **names = nullptr;
     size_t count = 0;
     enum fc_err err = fc_home_keys(home, "feed", &names, &count);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
@@ -217,8 +217,8 @@ enum fc_exit fc_own_feeds_examine(const struct fc_repair *repair, struct fc_own_
 {
     struct examination examination = {.cli = repair->cli, .out = out};
     struct fc_signing_report signing;
-    struct fc_buf report = {0};
-    *out = (struct fc_own_feeds){0};
+    struct fc_buf report = {};
+    *out = (struct fc_own_feeds){};
     if (fc_client_open(repair->cli, &examination.client) != FC_OK)
         return repair->cli->status;
     enum fc_exit status = fc_governance_from(repair->cli, examination.client, &examination.ledger);

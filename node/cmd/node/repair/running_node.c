@@ -89,7 +89,7 @@ static enum fc_exit wait_for_gate(const struct fc_repair *repair, struct fc_clie
 enum fc_exit fc_repair_start_node(struct fc_repair *repair)
 {
     struct fc_cli *cli = repair->cli;
-    struct fc_client *client = NULL;
+    struct fc_client *client = nullptr;
     if (repair->is_dry_run) {
         if (!fc_client_node_runs(cli))
             fc_repair_say("note",
@@ -133,7 +133,7 @@ static enum fc_err wait_for_documents(const struct fc_repair *repair, struct fc_
 enum fc_exit fc_repair_await_documents(struct fc_repair *repair)
 {
     struct fc_cli *cli = repair->cli;
-    struct fc_client *client = NULL;
+    struct fc_client *client = nullptr;
     struct fc_message_status status;
     struct fc_finding finding;
     if (!repair->has_dropped_data)
@@ -188,7 +188,7 @@ static void advise_on_pause(const struct gate_view *view)
 enum fc_exit fc_repair_paused_signing(struct fc_repair *repair)
 {
     struct fc_cli *cli = repair->cli;
-    struct fc_client *client = NULL;
+    struct fc_client *client = nullptr;
     struct fc_finding finding;
     struct gate_view view;
     char date[FC_DATE_TEXT_BYTES];
@@ -208,7 +208,7 @@ enum fc_exit fc_repair_paused_signing(struct fc_repair *repair)
     fc_repair_say("time", "%s here; %" PRIu32 " operators agree, %" PRIu32 " disagree",
                   fc_date_text(view.status.now_ms, date), view.signing.agreeing,
                   view.signing.disagreeing);
-    fc_clock_dissenters_report(client, NULL, NULL);
+    fc_clock_dissenters_report(client, nullptr, nullptr);
     fc_client_close(client); /* the node would not wait for the answer */
     fc_finding_propose(&finding, "resume signing on your word",
                        "nothing if you are right. Otherwise the feeds stop spreading, and need "
@@ -232,7 +232,7 @@ enum fc_exit fc_repair_paused_signing(struct fc_repair *repair)
 
 static enum fc_exit is_only_node(struct fc_cli *cli, bool *out)
 {
-    struct fc_client *client = NULL;
+    struct fc_client *client = nullptr;
     struct fc_message_status status;
     if (fc_client_open(cli, &client) != FC_OK)
         return cli->status;
@@ -246,7 +246,7 @@ static enum fc_exit is_only_node(struct fc_cli *cli, bool *out)
 
 enum fc_exit fc_repair_survey(struct fc_repair *repair, bool *has_caught_up)
 {
-    const struct fc_owners nobody = {0};
+    const struct fc_owners nobody = {};
     struct fc_cli *cli = repair->cli;
     *has_caught_up = repair->options->caught_up;
     enum fc_exit status = *has_caught_up ? FC_EXIT_OK : is_only_node(cli, has_caught_up);

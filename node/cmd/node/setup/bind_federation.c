@@ -40,7 +40,7 @@ static enum fc_exit make_store(struct fc_cli *cli, const char *source,
                                        .federation = boot->federation,
                                        .create = true,
                                        .observer = &fc_search_index};
-    struct fc_replica *replica = NULL;
+    struct fc_replica *replica = nullptr;
 
     enum fc_err err = path ? fc_entropy_fill(config.seed, sizeof config.seed) : FC_E_NOMEM;
     if (err == FC_OK)
@@ -93,7 +93,7 @@ static enum fc_exit update_running_node(struct fc_cli *cli, struct fc_client *cl
                                         struct fc_bootfile *boot)
 {
     struct fc_unpack in;
-    enum fc_err err = fc_client_call(client, FC_VERB_BOOTSTRAP, NULL, &in);
+    enum fc_err err = fc_client_call(client, FC_VERB_BOOTSTRAP, nullptr, &in);
     if (err != FC_OK)
         return fc_client_fail(cli, client, err, "cannot ask the running node");
     /* The reply has three elements, of which only the first, the federation's id, is needed
@@ -103,7 +103,7 @@ static enum fc_exit update_running_node(struct fc_cli *cli, struct fc_client *cl
     if (!fc_hash_eq(&federation, &boot->federation))
         return refuse_other_federation(cli);
 
-    if (fc_client_call(client, FC_VERB_BOOTSTRAP_REPORT, NULL, NULL) == FC_E_FORMAT)
+    if (fc_client_call(client, FC_VERB_BOOTSTRAP_REPORT, nullptr, nullptr) == FC_E_FORMAT)
         fc_cli_note(cli, "The node runs an older release: restart it to use new peers.");
     return save_bootfile(cli, boot);
 }
@@ -111,7 +111,7 @@ static enum fc_exit update_running_node(struct fc_cli *cli, struct fc_client *cl
 enum fc_exit fc_federation_bind_or_update(struct fc_cli *cli, const char *source,
                                           struct fc_bootfile *boot)
 {
-    struct fc_client *client = NULL;
+    struct fc_client *client = nullptr;
     if (!fc_client_node_runs(cli))
         return fc_federation_bind(cli, source, boot);
     enum fc_exit status;

@@ -114,12 +114,12 @@ static enum fc_err print_records(const struct fc_cli *cli, const char *name, con
                                  FILE *out)
 {
     struct fc_seed_address seed;
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     if (!fc_seed_address_parse(name, &seed))
         return FC_E_ARG;
 
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "name", seed.query.name);
     fc_json_array(json, "records");
     enum fc_err err = FC_OK;
@@ -131,7 +131,7 @@ static enum fc_err print_records(const struct fc_cli *cli, const char *name, con
         fc_seed_record_write(&record, &text);
         err = fc_buf_check(&text);
         if (cli->json)
-            fc_json_span(json, NULL, fc_buf_span(&text));
+            fc_json_span(json, nullptr, fc_buf_span(&text));
         else
             print_zone_line(out, seed.query.name, fc_buf_span(&text));
     }
@@ -150,7 +150,8 @@ static void note_unconnected(struct fc_cli *cli, struct fc_client *client,
 {
     bool connected[FC_BOOTFILE_NODES_MAX] = {false};
     struct fc_unpack in;
-    if (!fc_client_running(client) || fc_client_call(client, FC_VERB_PEERS, NULL, &in) != FC_OK) {
+    if (!fc_client_running(client) ||
+        fc_client_call(client, FC_VERB_PEERS, nullptr, &in) != FC_OK) {
         fc_cli_note(cli,
                     "This node is not running, so it cannot tell which of these nodes are up.");
         return;
@@ -176,7 +177,7 @@ static enum fc_exit write_output(struct fc_cli *cli, struct fc_client *client,
                                  const struct input *input, const struct fc_config *config,
                                  const struct fc_bootfile *boot)
 {
-    struct fc_message_status status = {0};
+    struct fc_message_status status = {};
     struct fc_output_file file;
     enum fc_err err = FC_OK;
     if (input->txt)
@@ -209,12 +210,12 @@ static enum fc_exit write_output(struct fc_cli *cli, struct fc_client *client,
 static enum fc_exit bootstrap(struct fc_cli *cli, struct fc_client *client, void *ctx)
 {
     const struct input *input = ctx;
-    struct fc_bootfile boot = {0};
-    struct fc_config *config = NULL;
+    struct fc_bootfile boot = {};
+    struct fc_config *config = nullptr;
     struct fc_unpack in;
     if (fc_cli_config(cli, &config) != FC_OK)
         return cli->status;
-    enum fc_err err = fc_client_call(client, FC_VERB_BOOTSTRAP, NULL, &in);
+    enum fc_err err = fc_client_call(client, FC_VERB_BOOTSTRAP, nullptr, &in);
     if (err == FC_OK)
         err = read_bootstrap(&in, &boot);
     if (err == FC_OK && !input->txt)
@@ -245,7 +246,7 @@ const struct fc_command fc_command_bootstrap = {
     .example = "fedcat bootstrap --seed seed.nimbus.example --out bootstrap.json",
     .options = options,
     .check = check,
-    .input = &(struct input){0},
+    .input = &(struct input){},
     .work = bootstrap,
     .run = fc_client_run_command,
 };

@@ -25,7 +25,7 @@ static const struct fc_option options[] = {
     {"region", 0, "TEXT", "The node's location, such as DE or eu-central", FC_TEXT(region)},
     {"operator", 0, "NAME", "Name of the operator's keys (default: operator)",
      FC_TEXT(operator_name)},
-    {"seal", 's', NULL, "Protect the recovery key with a passphrase (recommended)",
+    {"seal", 's', nullptr, "Protect the recovery key with a passphrase (recommended)",
      FC_FLAG(sealed)},
     {0}};
 
@@ -61,11 +61,11 @@ static void check(struct argp_state *state)
 static void participant_json(struct fc_cli *cli, struct fc_json *json,
                              const struct fc_new_node_keys *keys)
 {
-    struct fc_ledger *ledger = NULL;
+    struct fc_ledger *ledger = nullptr;
     struct fc_participant member = {.id = fc_participant_id(&keys->feed, &keys->recovery)};
     /* Load the ledger if the home has one; otherwise it stays NULL. The id is known if the ledger
      * has a member with these keys, or else if both keys are on this machine. */
-    fc_governance_try(cli, NULL, &ledger);
+    fc_governance_try(cli, nullptr, &ledger);
     if (fc_identity_by_keys(ledger, &keys->feed, &keys->recovery, &member) ||
         (!fc_key_is_zero(&keys->feed) && !fc_key_is_zero(&keys->recovery))) {
         fc_json_hash(json, "participant", &member.id);
@@ -84,11 +84,11 @@ static enum fc_exit report(struct fc_cli *cli, const struct fc_new_node_keys *ke
         {"node_key", &keys->node}, {"feed_key", &keys->feed}, {"recovery_key", &keys->recovery}};
     if (cli->json) {
         struct fc_json *json = fc_json_create();
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "home", cli->home.path);
         for (int i = 0; i < 3; i++)
             fc_show_id_json(json, shown[i].name,
-                            fc_key_is_zero(shown[i].key) ? NULL : shown[i].key->b);
+                            fc_key_is_zero(shown[i].key) ? nullptr : shown[i].key->b);
         participant_json(cli, json, keys);
         fc_json_end(json);
         return fc_cli_print_json(cli, json);

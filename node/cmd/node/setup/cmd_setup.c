@@ -47,7 +47,7 @@ static const struct fc_option options[] = {
      FC_NUMBER(quorum, FC_GOVERNORS_MAX)},
     {"admit", 0, "N", "Signatures required to admit, revoke and take down (default: the quorum)",
      FC_NUMBER(admit, FC_GOVERNORS_MAX)},
-    FC_ARGUMENT(signed_copy, NULL),
+    FC_ARGUMENT(signed_copy, nullptr),
     {0}};
 
 /* -- prompts ----------------------------------------------------------------------------------- */
@@ -58,7 +58,7 @@ static const struct fc_option options[] = {
 static void ask_governors(struct fc_ask *ask, struct input *input)
 {
     static const struct fc_question more = {
-        "--governor", "Another governor, as NAME,COUNTRY,KEY (Enter: no more)", "", NULL};
+        "--governor", "Another governor, as NAME,COUNTRY,KEY (Enter: no more)", "", nullptr};
     const struct fc_question self = {"--governor-name", "Your name as a governor",
                                      input->operator.name, fc_governance_text};
     fc_ask_text(ask, &self, &input->governor);
@@ -66,7 +66,7 @@ static void ask_governors(struct fc_ask *ask, struct input *input)
     bool given = input->other_count > 0;
     while (ask->terminal && !given && ask->status == FC_EXIT_OK &&
            input->other_count < FC_GOVERNORS_MAX - 1) {
-        const char *text = NULL;
+        const char *text = nullptr;
         fc_ask_text(ask, &more, &text);
         if (!text || !*text)
             break;
@@ -86,7 +86,7 @@ static void ask_governors(struct fc_ask *ask, struct input *input)
 
 static enum fc_exit ask_all(struct fc_ask *ask, struct input *input)
 {
-    static const struct fc_question name = {"--federation", "Name of the new federation", NULL,
+    static const struct fc_question name = {"--federation", "Name of the new federation", nullptr,
                                             fc_governance_text};
     struct fc_cli *cli = ask->cli;
     if (ask->terminal)
@@ -112,7 +112,7 @@ static enum fc_exit ask_all(struct fc_ask *ask, struct input *input)
 static enum fc_exit build_charter_body(struct fc_cli *cli, const struct input *input,
                                        const char *key_path, struct fc_buf *body)
 {
-    char *governors[FC_GOVERNORS_MAX] = {NULL};
+    char *governors[FC_GOVERNORS_MAX] = {nullptr};
     struct fc_keyfile governor_key;
     enum fc_err err = fc_keyfile_read(key_path, &governor_key);
     if (err != FC_OK)
@@ -168,9 +168,9 @@ static enum fc_exit find_or_create_governor_key(struct fc_cli *cli, const struct
  * writes the draft with the founder's signature. The charter's hash is the federation's id. */
 static enum fc_exit create_draft(struct fc_cli *cli, struct input *input, const char *draft_path)
 {
-    struct fc_buf charter = {0}, application = {0};
+    struct fc_buf charter = {}, application = {};
     struct fc_hash participant;
-    char *key = NULL;
+    char *key = nullptr;
     enum fc_exit status = fc_operator_make(cli, &input->operator);
     if (status == FC_EXIT_OK)
         status = find_or_create_governor_key(cli, input, &key);
@@ -202,7 +202,7 @@ static enum fc_exit enter_federation(struct fc_cli *cli, const char *path,
         return status;
     bool quiet = cli->quiet;
     cli->quiet = true; /* "already stored" is expected */
-    status = fc_governance_submit(cli, draft->certificate->bytes, NULL);
+    status = fc_governance_submit(cli, draft->certificate->bytes, nullptr);
     cli->quiet = quiet;
     return status;
 }
@@ -213,7 +213,7 @@ static enum fc_exit report_json(struct fc_cli *cli, const char *path,
                                 const struct fc_founding_draft *draft)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_text(json, "home", cli->home.path);
     fc_json_hash(json, "federation", &draft->charter->hash);
     fc_json_span(json, "name", draft->terms->name);
@@ -300,7 +300,7 @@ static enum fc_exit check_same_key(struct fc_cli *cli, const struct input *input
                                    const struct fc_charter *terms)
 {
     struct fc_keyfile key;
-    char *key_path = NULL;
+    char *key_path = nullptr;
     if (find_or_create_governor_key(cli, input, &key_path) != FC_EXIT_OK)
         return FC_EXIT_OK; /* it has printed the reason */
     enum fc_exit status = FC_EXIT_OK;
@@ -417,8 +417,8 @@ static enum fc_exit set_up(struct fc_cli *cli, struct input *input, const char *
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
-    struct input input = {0};
-    struct fc_buf passphrase = {0};
+    struct input input = {};
+    struct fc_buf passphrase = {};
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status != FC_EXIT_OK)
         return status;

@@ -16,7 +16,7 @@ void fc_founding_draft_finish(struct fc_founding_draft *draft)
     fc_record_file_finish(&draft->file);
     free(draft->terms);
     free(draft->operator_certificate);
-    *draft = (struct fc_founding_draft){0};
+    *draft = (struct fc_founding_draft){};
 }
 
 /* Finds and parses the two records in `draft->file`. Returns FC_E_ARG unless they are a first
@@ -43,13 +43,13 @@ static enum fc_err parse_draft(struct fc_founding_draft *draft)
 enum fc_exit fc_founding_draft_read(struct fc_cli *cli, const char *path,
                                     struct fc_founding_draft *out)
 {
-    *out = (struct fc_founding_draft){0};
+    *out = (struct fc_founding_draft){};
     enum fc_err err = fc_record_file_read(path, &out->file);
     if (err == FC_OK)
         err = parse_draft(out);
     if (err == FC_OK) {
-        out->charter_tally = fc_tally_of(out->charter, NULL, &out->file);
-        out->certificate_tally = fc_tally_of(out->certificate, NULL, &out->file);
+        out->charter_tally = fc_tally_of(out->charter, nullptr, &out->file);
+        out->certificate_tally = fc_tally_of(out->certificate, nullptr, &out->file);
         return FC_EXIT_OK;
     }
 
@@ -78,7 +78,7 @@ static enum fc_exit write_unsigned(struct fc_cli *cli, struct fc_span charter_bo
                                    struct fc_span application, struct fc_record_file *out)
 {
     struct fc_record charter, application_record;
-    enum fc_err err = fc_record_write(FC_RECORD_CHARTER, charter_body, NULL, 0, &out->bytes);
+    enum fc_err err = fc_record_write(FC_RECORD_CHARTER, charter_body, nullptr, 0, &out->bytes);
     if (err == FC_OK)
         err = fc_record_parse(fc_buf_span(&out->bytes), &charter);
     if (err == FC_OK)
@@ -86,7 +86,7 @@ static enum fc_exit write_unsigned(struct fc_cli *cli, struct fc_span charter_bo
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "cannot create the charter");
 
-    struct fc_buf certificate = {0};
+    struct fc_buf certificate = {};
     enum fc_exit status = fc_admission_first(cli, &application_record, &charter, &certificate);
     if (status == FC_EXIT_OK) {
         fc_buf_append(&out->bytes, certificate.data, certificate.len);
@@ -101,7 +101,7 @@ static enum fc_exit save_records(struct fc_cli *cli, const char *path, const str
 {
     enum fc_err err = fc_buf_check(bytes);
     if (err == FC_OK)
-        err = fc_output_write(cli, NULL, path, fc_buf_span(bytes), 0644);
+        err = fc_output_write(cli, nullptr, path, fc_buf_span(bytes), 0644);
     if (err == FC_OK)
         return FC_EXIT_OK;
     return fc_cli_fail(cli, err, "%s", path);
@@ -111,9 +111,9 @@ enum fc_exit fc_founding_draft_write(struct fc_cli *cli, const char *path,
                                      struct fc_span charter_body, struct fc_span application,
                                      const char *key, enum fc_key_choice choice)
 {
-    struct fc_record_file unsigned_records = {0};
-    struct fc_buf signed_records = {0};
-    struct fc_signing signing = {0};
+    struct fc_record_file unsigned_records = {};
+    struct fc_buf signed_records = {};
+    struct fc_signing signing = {};
     enum fc_exit status = write_unsigned(cli, charter_body, application, &unsigned_records);
     if (status == FC_EXIT_OK)
         status = fc_signing_open(cli, &key, 1, choice, &signing);
@@ -130,7 +130,7 @@ enum fc_exit fc_founding_draft_write(struct fc_cli *cli, const char *path,
 enum fc_exit fc_founding_draft_merge(struct fc_cli *cli, const char *path, const char *copy)
 {
     struct fc_founding_draft ours, theirs;
-    struct fc_buf merged = {0};
+    struct fc_buf merged = {};
     enum fc_exit status = fc_founding_draft_read(cli, path, &ours);
     if (status != FC_EXIT_OK)
         return status;

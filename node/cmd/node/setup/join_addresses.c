@@ -56,9 +56,9 @@ static bool looks_like_host(const char *text)
 
 static enum fc_exit read_file(struct fc_cli *cli, const char *path, struct fc_bootfile *out)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     struct fc_seed_address name;
-    struct fc_error error = {0};
+    struct fc_error error = {};
     enum fc_err err = fc_file_read(path, FC_BOOTFILE_BYTES_MAX, &bytes);
     if (err == FC_OK)
         err = fc_bootfile_parse(fc_buf_span(&bytes), out, &error);
@@ -142,8 +142,8 @@ static void look_up_seed(const struct fc_join_request *join, const struct fc_see
     struct fc_dns_lookup *lookup = fc_dns_start(&seed->query);
     while (lookup && !fc_dns_poll(lookup) && fc_clock_mono_us() < deadline_us)
         usleep(2000);
-    fc_seed_listing_read(lookup ? fc_dns_poll(lookup) : NULL, knows_federation ? &federation : NULL,
-                         out);
+    fc_seed_listing_read(lookup ? fc_dns_poll(lookup) : nullptr,
+                         knows_federation ? &federation : nullptr, out);
     fc_dns_release(lookup);
 
     /* `foreign` counts the records of other federations than the known one or, if none is known,
@@ -348,7 +348,7 @@ static void merge_peers(struct fc_join_request *join)
  * old. */
 static enum fc_exit check_charters(struct fc_join_request *join)
 {
-    const char *source = NULL;
+    const char *source = nullptr;
     bool is_found = fc_hash_is_zero(&join->charter), all_lists_current = true;
     struct fc_hash last = {{0}};
     for (size_t i = 0; i < join->count; i++) {
@@ -438,7 +438,7 @@ void fc_join_json(const struct fc_join_request *join, struct fc_json *json)
     fc_json_array(json, "failed");
     for (size_t i = 0; i < join->count; i++)
         if (join->addresses[i].status != FC_EXIT_OK)
-            fc_json_text(json, NULL, join->addresses[i].text);
+            fc_json_text(json, nullptr, join->addresses[i].text);
     fc_json_end(json);
 }
 

@@ -21,8 +21,8 @@ static char **copy_list(const char *const *list, uint32_t count)
  * fc_file_write then returns FC_E_KNOWN. */
 static enum fc_exit write_config(struct fc_cli *cli, const struct fc_new_node *plan)
 {
-    struct fc_config *config = NULL;
-    struct fc_buf text = {0};
+    struct fc_config *config = nullptr;
+    struct fc_buf text = {};
     char *path = fc_home_path(&cli->home, "fedcat.yaml");
     enum fc_err err = path ? fc_config_default(&config) : FC_E_NOMEM;
     if (err == FC_OK) {
@@ -63,7 +63,7 @@ static enum fc_exit write_config(struct fc_cli *cli, const struct fc_new_node *p
 enum fc_exit fc_new_node_ensure_key(struct fc_cli *cli, enum fc_key_kind kind, const char *name,
                                     bool sealed, struct fc_key *public_key)
 {
-    char *path = NULL;
+    char *path = nullptr;
     enum fc_exit status = fc_cli_key_path(cli, fc_key_kind_name(kind), name, &path);
     if (status == FC_EXIT_OK && access(path, F_OK) == 0) {
         struct fc_keyfile key;
@@ -85,12 +85,12 @@ enum fc_exit fc_new_node_ensure_key(struct fc_cli *cli, enum fc_key_kind kind, c
  * been moved away. */
 static bool had_keys(const struct fc_home *home, const char *name)
 {
-    struct fc_config *config = NULL;
+    struct fc_config *config = nullptr;
     if (!fc_home_has(home, "fedcat.yaml"))
         return false;
     if (fc_identity_has_key(home, "feed", name) || fc_identity_has_key(home, "recovery", name))
         return true;
-    bool same = fc_home_exists(home) && fc_config_load(home, &config, NULL) == FC_OK &&
+    bool same = fc_home_exists(home) && fc_config_load(home, &config, nullptr) == FC_OK &&
                 strcmp(config->operator_name, name) == 0;
     fc_config_free(config);
     return same;
@@ -102,7 +102,7 @@ enum fc_exit fc_new_node_make(struct fc_cli *cli, const struct fc_new_node *plan
     const char *name = plan->operator_name;
     bool is_new_operator = !had_keys(&cli->home, name);
     enum fc_exit status = FC_EXIT_OK;
-    *keys = (struct fc_new_node_keys){0};
+    *keys = (struct fc_new_node_keys){};
     enum fc_err err = fc_home_create(&cli->home);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", cli->home.path);

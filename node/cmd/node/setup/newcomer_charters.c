@@ -14,7 +14,7 @@ enum fc_err fc_newcomer_charters_export(struct fc_cli *cli, struct fc_client *cl
     /* The first charter is in `boot->charter`. Append the later ones until FC_E_MISSING. */
     for (uint64_t version = 2; err == FC_OK; version++) {
         const size_t before = boot->charters.len;
-        err = fc_client_charter(client, version, &boot->charters, NULL);
+        err = fc_client_charter(client, version, &boot->charters, nullptr);
         if (boot->charters.len > FC_BOOTFILE_CHARTERS_BYTES_MAX) {
             boot->charters.len = before;
             fc_cli_note(cli, "The file has room for only the first %" PRIu64 " charters.",
@@ -58,7 +58,7 @@ static enum fc_exit stay_private(struct fc_cli *cli)
 static enum fc_exit submit_charters(struct fc_cli *cli, const char *source, struct fc_span records,
                                     struct fc_hash *last)
 {
-    struct fc_client *client = NULL;
+    struct fc_client *client = nullptr;
     struct fc_unpack in;
     enum fc_err err = FC_OK;
     if (fc_client_open(cli, &client) != FC_OK)
@@ -96,14 +96,14 @@ enum fc_exit fc_newcomer_charters_store(struct fc_cli *cli, const char *source,
 
 enum fc_exit fc_newcomer_charters_pin(struct fc_cli *cli, const struct fc_hash *charter)
 {
-    struct fc_client *client = NULL;
-    struct fc_buf arguments = {0};
+    struct fc_client *client = nullptr;
+    struct fc_buf arguments = {};
     if (fc_client_open(cli, &client) != FC_OK)
         return cli->status;
     fc_pack_array(&arguments, 2);
     fc_message_put_hash(&arguments, charter);
     fc_pack_uint(&arguments, 1); /* pin it on arrival if it is not here yet */
-    const enum fc_err err = fc_client_call(client, FC_VERB_PIN, &arguments, NULL);
+    const enum fc_err err = fc_client_call(client, FC_VERB_PIN, &arguments, nullptr);
     const enum fc_exit status =
         err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, client, err, "--charter");
     if (err == FC_E_EXCLUDED)

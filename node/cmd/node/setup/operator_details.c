@@ -82,19 +82,20 @@ void fc_operator_ask(struct fc_ask *ask, struct fc_operator *details, bool needs
 {
     /* A question lists its option, its prompt, its default answer and a validator. */
     static const struct fc_question name = {"--name", "Legal name of your company or authority",
-                                            NULL, fc_governance_text};
+                                            nullptr, fc_governance_text};
     static const struct fc_question country = {
-        "--country", "Its two-letter country code, such as DE", NULL, check_country};
-    static const struct fc_question url = {"--url", "Its website or DID", NULL, fc_governance_text};
+        "--country", "Its two-letter country code, such as DE", nullptr, check_country};
+    static const struct fc_question url = {"--url", "Its website or DID", nullptr,
+                                           fc_governance_text};
     /* The third member is the default answer: NULL requires an answer, and "" allows none. */
     struct fc_question address = {
         "--address",
         needs_address ? "Public address of this node, such as node.example.org"
                       : "Public address of this node (Enter: none, outgoing connections only)",
-        needs_address && !details->listen ? NULL : "", check_address};
+        needs_address && !details->listen ? nullptr : "", check_address};
 
     if (details->listen && fc_address_is_none(details->listen))
-        details->listen = NULL;
+        details->listen = nullptr;
     if (ask->status == FC_EXIT_OK)
         ask->status = check_listen(ask->cli, details->listen);
     if (ask->status == FC_EXIT_OK)
@@ -118,7 +119,7 @@ enum fc_exit fc_operator_make(struct fc_cli *cli, const struct fc_operator *deta
     char announced[FC_OPERATOR_ENDPOINT_BYTES] = "", listening[FC_OPERATOR_ENDPOINT_BYTES] = "";
     const char *announce = announced, *listen = listening;
     struct fc_new_node_keys keys;
-    struct fc_config *config = NULL;
+    struct fc_config *config = nullptr;
     if (fc_cli_config(cli, &config) != FC_OK)
         return cli->status;
 
@@ -148,10 +149,10 @@ enum fc_exit fc_operator_make(struct fc_cli *cli, const struct fc_operator *deta
         .listen_count = listen[0] ? 1 : 0,
         .announce = &announce,
         .announce_count = has_address ? 1 : 0,
-        .http = has_http ? http : NULL,
+        .http = has_http ? http : nullptr,
         .region = details->region,
         .operator_name = config->operator_name,
-        .recovery_elsewhere = details->recovery != NULL,
+        .recovery_elsewhere = details->recovery != nullptr,
         .sealed = details->sealed,
     };
 
@@ -166,7 +167,7 @@ enum fc_exit fc_operator_make(struct fc_cli *cli, const struct fc_operator *deta
 static enum fc_exit read_node_key(struct fc_cli *cli, struct fc_key *key)
 {
     struct fc_keyfile file;
-    char *path = NULL;
+    char *path = nullptr;
     enum fc_err err = fc_home_key_path(&cli->home, "node", "", &path);
     if (err == FC_OK)
         err = fc_keyfile_read(path, &file);
@@ -180,12 +181,12 @@ enum fc_exit fc_operator_apply(struct fc_cli *cli, const struct fc_operator *det
                                const struct fc_hash *federation, struct fc_buf *record,
                                struct fc_hash *participant)
 {
-    struct fc_config *config = NULL;
+    struct fc_config *config = nullptr;
     if (fc_cli_config(cli, &config) != FC_OK)
         return cli->status;
-    struct fc_ledger *ledger = NULL;
+    struct fc_ledger *ledger = nullptr;
     /* Load the ledger if the home has one; otherwise it stays NULL. */
-    fc_governance_try(cli, NULL, &ledger);
+    fc_governance_try(cli, nullptr, &ledger);
     struct fc_applicant applicant = {
         .name = details->name,
         .country = details->country,

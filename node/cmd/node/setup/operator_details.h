@@ -39,7 +39,8 @@ struct fc_operator {
         {"recovery", 0, "FILE", "The recovery key, if it is not in keys/",                         \
          FC_TEXT(operator.recovery)},                                                              \
     {                                                                                              \
-        "seal", 's', NULL, "Protect the recovery key and any new governor key with a passphrase",  \
+        "seal", 's', nullptr,                                                                      \
+            "Protect the recovery key and any new governor key with a passphrase",                 \
             FC_FLAG(operator.sealed)                                                               \
     }
 

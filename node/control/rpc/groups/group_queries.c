@@ -19,7 +19,7 @@
 static enum fc_err open_owner(struct fc_call *call, const struct fc_hash *participant,
                               struct fc_group_owner *owner)
 {
-    *owner = (struct fc_group_owner){0};
+    *owner = (struct fc_group_owner){};
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK)
         err = fc_group_owner_open(FC_CALL_GROUP_CONTEXT(call), participant, owner);
@@ -33,7 +33,7 @@ static enum fc_err put_offer(struct fc_group_owner *owner, const struct fc_entry
                              bool with_document, struct fc_buf *out)
 {
     struct fc_restricted_opened opened;
-    const char *group = NULL;
+    const char *group = nullptr;
     enum fc_err err = fc_group_owner_open_offer(owner, &stored->key_hash, &opened, &group);
     if (err != FC_OK)
         return err;
@@ -42,7 +42,7 @@ static enum fc_err put_offer(struct fc_group_owner *owner, const struct fc_entry
                   fc_replica_hidden(owner->context.replica, &owner->participant, stored->version)},
         .encrypted_key_hash = stored->key_hash,
         .group = fc_span_str(group),
-        .document = with_document ? opened.offer.document : fc_span(NULL, 0),
+        .document = with_document ? opened.offer.document : fc_span(nullptr, 0),
     };
     struct fc_entry *entry = &offer.entry.entry;
     entry->key = opened.offer.key;
@@ -98,15 +98,15 @@ static enum fc_err add_exported(struct listing *listing, const struct fc_entry *
 {
     struct fc_group_owner *owner = &listing->owner;
     struct fc_replica *replica = owner->context.replica;
-    struct fc_restricted_opened opened = {0};
-    struct fc_exported_offer line = {0};
-    struct fc_buf entry_buf = {0};
+    struct fc_restricted_opened opened = {};
+    struct fc_exported_offer line = {};
+    struct fc_buf entry_buf = {};
     enum fc_err err = FC_E_WITHHELD;
     if (!fc_replica_hidden(replica, &owner->participant, stored->version))
         err = fc_group_owner_open_offer(owner, &stored->key_hash, &opened, &line.group);
     line.offer = opened.offer;
     if (err != FC_OK && !fc_group_error_is_fatal(err)) {
-        struct fc_entry entry = {0};
+        struct fc_entry entry = {};
         line.error = listing->problem = explain_unopened(err);
         listing->failed++;
         err = fc_replica_entry(replica, &owner->participant, &stored->key_hash, &entry_buf, &entry);
@@ -147,7 +147,7 @@ static enum fc_err list_next_batch(struct listing *listing, struct fc_hash *afte
     listing->count = 0;
     listing->needs_next_batch = false;
     enum fc_err err = fc_replica_entries_all(owner->context.replica, &owner->participant,
-                                             has_after ? after : NULL, collect_offer, listing);
+                                             has_after ? after : nullptr, collect_offer, listing);
     if (err == FC_E_CLOSED)
         err = FC_OK;
     for (size_t i = 0; i < listing->count && err == FC_OK; i++) {
@@ -159,7 +159,7 @@ static enum fc_err list_next_batch(struct listing *listing, struct fc_hash *afte
         err = listing->add(listing, &listing->entries[i]);
     }
     free(listing->entries);
-    listing->entries = NULL;
+    listing->entries = nullptr;
     return err;
 }
 
@@ -204,7 +204,7 @@ enum fc_err fc_service_own_export(struct fc_call *call)
     fc_pack_uint(&call->body, listing.page.count);
     fc_pack_uint(&call->body, listing.failed);
     fc_pack_str(&call->body, fc_span_str(listing.problem ? listing.problem : ""));
-    fc_message_put_hash_or_nil(&call->body, listing.page.more ? &after : NULL);
+    fc_message_put_hash_or_nil(&call->body, listing.page.more ? &after : nullptr);
     fc_buf_finish(&listing.page.items);
     fc_group_owner_finish(&listing.owner);
     /* FC_E_MISSING before any offer means that the feed is empty. */
@@ -239,7 +239,7 @@ enum fc_err fc_service_encrypted_keys(struct fc_call *call)
     struct fc_group_owner owner;
     struct fc_hash participant = fc_message_get_hash(&call->in), key_hash;
     const struct fc_span keys = fc_unpack_bin(&call->in, FC_OPS_MAX * sizeof key_hash);
-    struct fc_buf encrypted = {0};
+    struct fc_buf encrypted = {};
     enum fc_err err = open_owner(call, &participant, &owner);
     for (size_t at = 0; err == FC_OK && owner.has_index && at + sizeof key_hash <= keys.len;
          at += sizeof key_hash) {
@@ -319,7 +319,7 @@ static enum fc_err put_member(struct fc_roster *roster, const struct fc_hash *pr
     bool is_known = fc_ledger_participant(fc_replica_ledger(roster->replica), id, &member) == FC_OK;
     fc_pack_array(out, 3);
     fc_message_put_hash(out, id);
-    fc_pack_str(out, is_known ? member.certificate->certificate.name : fc_span(NULL, 0));
+    fc_pack_str(out, is_known ? member.certificate->certificate.name : fc_span(nullptr, 0));
     fc_pack_uint(out, state);
     return err;
 }
@@ -334,12 +334,12 @@ static enum fc_err put_members(struct fc_call *call, const struct fc_hash *provi
                                .home = call->service->home,
                                .board = call->service->board,
                                .now_ms = call->now_ms};
-    struct fc_buf items = {0};
+    struct fc_buf items = {};
     uint32_t count = 0;
     enum fc_err err = FC_OK;
     size_t total = is_built_in ? fc_ledger_participant_count(ledger) : group->member_count;
     for (size_t i = 0; i < total && err == FC_OK; i++) {
-        struct fc_participant member = {0};
+        struct fc_participant member = {};
         if (is_built_in)
             fc_ledger_participant_at(ledger, i, &member);
         else
@@ -365,7 +365,7 @@ static enum fc_err put_members(struct fc_call *call, const struct fc_hash *provi
 enum fc_err fc_service_group(struct fc_call *call)
 {
     struct fc_group_owner owner;
-    struct fc_restricted_group group = {0};
+    struct fc_restricted_group group = {};
     struct fc_hash participant = fc_message_get_hash(&call->in);
     char *name = (char *)fc_span_dup(fc_unpack_str(&call->in, FC_TEXT_BYTES_MAX));
     bool is_stale, is_built_in = name && strcmp(name, FC_GROUP_OF_MEMBERS) == 0;

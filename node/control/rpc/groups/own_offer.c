@@ -24,7 +24,7 @@ void fc_own_export_ask(const struct fc_own_export *export, struct fc_buf *argume
 {
     fc_pack_array(arguments, 2);
     fc_message_put_hash(arguments, &export->participant);
-    fc_message_put_hash_or_nil(arguments, export->count > 0 ? &export->last : NULL);
+    fc_message_put_hash_or_nil(arguments, export->count > 0 ? &export->last : nullptr);
 }
 
 enum fc_err fc_own_export_take(struct fc_own_export *export, struct fc_unpack *in)

@@ -27,7 +27,7 @@ static struct fc_replica *source_at(const struct fc_call *call, size_t index)
 static enum fc_err find_source(const struct fc_call *call, const struct fc_hash *participant,
                                const struct fc_hash *key_hash, size_t *index)
 {
-    struct fc_buf entry_buf = {0};
+    struct fc_buf entry_buf = {};
     struct fc_entry entry;
     enum fc_err err = FC_E_MISSING;
     for (*index = 0; *index < call->view_count; (*index)++) {
@@ -95,7 +95,7 @@ static enum fc_err handle_list(struct fc_call *call)
     struct fc_page page = {.call = call, .max = (uint32_t)fc_unpack_uint(&call->in, UINT16_MAX)};
     enum fc_err err = fc_call_ready(call);
     for (; err == FC_OK; resumed = true) {
-        err = find_next(&next, resumed ? &after : NULL);
+        err = find_next(&next, resumed ? &after : nullptr);
         if (err != FC_OK || next.packed.len == 0 || !fc_page_room(&page))
             break;
         fc_buf_append(&page.items, next.packed.data, next.packed.len);
@@ -139,7 +139,7 @@ static enum fc_err handle_find(struct fc_call *call)
     struct fc_hash participant;
     bool has_participant = fc_message_get_hash_or_nil(&call->in, &participant);
     struct fc_hash key_hash = fc_key_hash(fc_unpack_str(&call->in, FC_KEY_BYTES_MAX));
-    struct search search = {.call = call, .only = has_participant ? &participant : NULL};
+    struct search search = {.call = call, .only = has_participant ? &participant : nullptr};
     enum fc_err err = fc_call_ready(call);
     for (; search.source <= call->view_count && err == FC_OK; search.source++)
         err = fc_precedence_holders(source_at(call, search.source), &key_hash, put_holder, &search);
@@ -290,7 +290,7 @@ enum fc_err fc_service_as_reader(struct fc_call *call)
     fc_unpack_init(&call->in, arguments);
     call->arguments = fc_unpack_array(&call->in, 0, UINT8_MAX);
     err = dispatch(call, verb, &snapshot);
-    call->views = NULL;
+    call->views = nullptr;
     fc_private_snapshot_end(&snapshot);
     return err;
 }
@@ -322,7 +322,7 @@ enum fc_err fc_service_views(struct fc_call *call)
     struct fc_page page = {.call = call};
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK && may_use_views(call))
-        err = fc_private_views_status(call->service->private_views, call->service->core != NULL,
+        err = fc_private_views_status(call->service->private_views, call->service->core != nullptr,
                                       put_view, &page);
     return fc_page_end(&page, err);
 }

@@ -79,7 +79,7 @@ enum fc_err fc_unattended_groups_each(const struct fc_group_context *context,
                             .visit = visit,
                             .ctx = ctx};
     const struct fc_ledger *ledger = fc_replica_ledger(context->replica);
-    struct fc_local_members members = {0};
+    struct fc_local_members members = {};
     enum fc_err err = fc_key_set_load(context->home, FC_KEY_FEED, &survey.feed_keys);
     if (err == FC_OK)
         err = fc_local_members_add(&members, ledger, &survey.feed_keys);
@@ -106,7 +106,7 @@ static void pack_groups(void *ctx, const struct fc_unattended_groups *groups)
 
 enum fc_err fc_service_stale_groups(struct fc_call *call)
 {
-    struct fc_page list = {0};
+    struct fc_page list = {};
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK && call->service->home)
         err = fc_unattended_groups_each(FC_CALL_GROUP_CONTEXT(call), pack_groups, &list);

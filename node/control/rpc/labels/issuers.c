@@ -6,8 +6,8 @@
 
 enum fc_err fc_service_issuers(struct fc_call *call)
 {
-    struct fc_issuers issuers = {0};
-    struct fc_buf data = {0};
+    struct fc_issuers issuers = {};
+    struct fc_buf data = {};
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK)
         err = fc_issuers_in_force(call->replica, &issuers);
@@ -28,7 +28,7 @@ enum fc_err fc_service_issuers(struct fc_call *call)
 enum fc_err fc_service_kept_list(struct fc_call *call)
 {
     const uint64_t index = fc_unpack_uint(&call->in, UINT32_MAX);
-    struct fc_buf credential = {0};
+    struct fc_buf credential = {};
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK)
         err = fc_kept_list_at(call->replica, index, &credential);

@@ -126,7 +126,7 @@ static struct fc_label_alert *add_finding(struct fc_label_alerts *alerts,
         at++;
     if (at == FC_LABEL_ALERTS_MAX) {
         alerts->omitted += finding->count;
-        return NULL;
+        return nullptr;
     }
 
     struct fc_label_alert *alert = &alerts->items[at];
@@ -141,7 +141,7 @@ static struct fc_label_alert *add_finding(struct fc_label_alerts *alerts,
     }
     alert->count += finding->count;
     if (!is_new && !ends_earlier(finding->until_ms, alert->until_ms))
-        return NULL;
+        return nullptr;
     alert->until_ms = finding->until_ms;
     return alert;
 }
@@ -188,7 +188,7 @@ static enum fc_err collect_attestation(struct collector *collector,
     if (!alert)
         return FC_OK;
 
-    const char *key = NULL;
+    const char *key = nullptr;
     const enum fc_err err = fc_attested_item_key(scanned, &key);
     if (err == FC_OK)
         copy_text(alert->key, sizeof alert->key, fc_span_str(key));
@@ -213,7 +213,7 @@ enum fc_err fc_label_alerts_collect(struct fc_label_alerts *alerts, struct fc_at
     scan->each = collect_scanned;
     scan->ctx = &collector;
     const enum fc_err err = fc_attested_scan_run(scan, replica);
-    scan->ctx = NULL;
+    scan->ctx = nullptr;
     return err;
 }
 

@@ -165,7 +165,7 @@ enum fc_err fc_service_label_alerts(struct fc_call *call)
 {
     const struct fc_span ids = fc_unpack_bin(&call->in, FC_REQUEST_BYTES_MAX);
     const uint32_t position = (uint32_t)fc_unpack_uint(&call->in, UINT32_MAX);
-    struct fc_buf local = {0};
+    struct fc_buf local = {};
     enum fc_err err = fc_call_ready(call);
     if (err != FC_OK)
         return err;
@@ -196,7 +196,7 @@ static enum fc_err stop_at_offer(void *ctx, const struct fc_attested_item *scann
  *   to 0 only if there is none. */
 static enum fc_err put_losses(struct fc_call *call, struct fc_label_forecast forecast)
 {
-    struct fc_label_losses losses = {0};
+    struct fc_label_losses losses = {};
     struct fc_attested_scan scan = {
         .participants = &forecast.participant, .count = 1, .position = 1, .each = stop_at_offer};
     enum fc_err err;

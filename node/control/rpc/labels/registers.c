@@ -7,7 +7,7 @@
 static const char *unpack_text(struct fc_unpack *in, struct fc_arena *arena)
 {
     const struct fc_span text = fc_unpack_bin(in, FC_REGISTER_TEXT_BYTES_MAX);
-    const char *copy = text.len > 0 ? fc_arena_copy(arena, text) : NULL;
+    const char *copy = text.len > 0 ? fc_arena_copy(arena, text) : nullptr;
     if (text.len > 0 && !copy)
         fc_unpack_fail(in, FC_E_NOMEM);
     return copy;
@@ -27,13 +27,13 @@ static void unpack_row(struct fc_unpack *in, struct fc_arena *arena, struct fc_r
 
 enum fc_err fc_service_row_holders(struct fc_call *call)
 {
-    struct fc_arena arena = {0};
-    struct fc_identities identities = {0};
+    struct fc_arena arena = {};
+    struct fc_identities identities = {};
     struct fc_holder_matcher matcher = {.identities = &identities};
     const uint32_t count = fc_unpack_array(&call->in, 0, FC_ROW_HOLDERS_MAX);
     struct fc_register_row *rows = fc_arena_alloc(&arena, (count + 1) * sizeof *rows);
     for (uint32_t i = 0; rows && i < count; i++) {
-        rows[i] = (struct fc_register_row){0};
+        rows[i] = (struct fc_register_row){};
         unpack_row(&call->in, &arena, &rows[i]);
     }
     enum fc_err err = rows ? fc_call_ready(call) : FC_E_NOMEM;
@@ -68,8 +68,8 @@ enum fc_err fc_service_linked_digest(struct fc_call *call)
 
 enum fc_err fc_service_mirrors(struct fc_call *call)
 {
-    struct fc_mirrors mirrors = {0};
-    struct fc_buf data = {0};
+    struct fc_mirrors mirrors = {};
+    struct fc_buf data = {};
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK)
         err = fc_mirrors_in_force(call->replica, &mirrors);

@@ -27,7 +27,7 @@ static enum fc_err add_to_page(void *ctx, const struct fc_entry *entry)
 
 static struct fc_strays_cursor get_cursor(struct fc_unpack *in)
 {
-    struct fc_strays_cursor cursor = {0};
+    struct fc_strays_cursor cursor = {};
     if (fc_unpack_nil(in))
         return cursor;
     fc_unpack_array(in, 3, 3);

@@ -66,7 +66,7 @@ static enum fc_err match_candidates(struct subscription *subscription)
         return FC_OK;
 
     struct fc_query query = subscription->query;
-    struct fc_query_result *result = NULL;
+    struct fc_query_result *result = nullptr;
     /* Add the clause "and the key is one of the candidates' keys". `false` means that the clause is
      * not negated. */
     enum fc_err err = fc_query_clause(&query, false);
@@ -112,7 +112,7 @@ static bool will_be_validated(const struct subscription *subscription,
 {
     struct fc_query query;
     struct fc_query_fault error;
-    struct fc_query_result *result = NULL;
+    struct fc_query_result *result = nullptr;
     char text[192];
     (void)snprintf(text, sizeof text, "conforms:pending key:%s participant:%s",
                    fc_hex_of(&arrival->entry.key_hash), fc_hex_of(&arrival->participant));
@@ -201,7 +201,7 @@ static enum fc_err examine_arrival(void *ctx, const struct fc_news *arrival)
 /* An offer also changes when an entry that it links does, or when it is attested. */
 static enum fc_err examine_changed_offers(struct subscription *subscription)
 {
-    struct fc_buf changed = {0};
+    struct fc_buf changed = {};
     bool more = false;
     enum fc_err err = fc_offer_read_changes(subscription->call->replica, &subscription->changes,
                                             REQUEST_ENTRIES_MAX, &changed, &more);
@@ -276,8 +276,8 @@ static enum fc_err correct_position(struct subscription *subscription, uint64_t 
         subscription->mark = (struct fc_news_mark){.index = fc_replica_arrival_mark(replica).index,
                                                    .version = UINT64_MAX};
     } else if (err == FC_E_STALE) {
-        subscription->mark = (struct fc_news_mark){0};
-        subscription->changes = (struct fc_offer_changes_position){0};
+        subscription->mark = (struct fc_news_mark){};
+        subscription->changes = (struct fc_offer_changes_position){};
     } else {
         return err;
     }

@@ -6,7 +6,7 @@ static void put_unstated(struct fc_json *json, const struct fc_query_result *res
     fc_json_array(json, "unstated");
     for (uint32_t i = 0; i < result->unstated_count; i++) {
         const struct fc_query_unstated *each = &result->unstated[i];
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         fc_json_text(json, "filter", fc_query_field_name(each->field));
         fc_json_uint(json, each->is_included ? "included" : "left_out", each->count);
         fc_json_end(json);
@@ -27,7 +27,7 @@ static void put_conversion(struct fc_json *json, unsigned target,
     fc_json_array(json, "currencies");
     for (unsigned rank = FC_EURO_RANK; fc_currency_of_rank(rank); rank++)
         if (exchange->rates.per_euro[rank] > 0)
-            fc_json_text(json, NULL, fc_currency_of_rank(rank));
+            fc_json_text(json, nullptr, fc_currency_of_rank(rank));
     fc_json_end(json);
     fc_json_end(json);
 }

@@ -12,7 +12,7 @@ static void *run_batches(void *arg)
         if (sem_wait(&thread->go) != 0)
             continue;
         if (thread->stop)
-            return NULL;
+            return nullptr;
         thread->until_us = fc_clock_mono_us() + thread->budget_us;
         thread->result = thread->compute(thread->ctx);
         thread->done = true;
@@ -91,5 +91,5 @@ void fc_batch_thread_finish(struct fc_batch_thread *thread)
 {
     fc_batch_thread_stop(thread);
     fc_reader_close(thread->reader);
-    thread->reader = NULL;
+    thread->reader = nullptr;
 }

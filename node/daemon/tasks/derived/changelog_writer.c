@@ -99,7 +99,7 @@ enum fc_err fc_changelog_writer_run(struct fc_changelog_writer *writer, const st
     writer->ended_us = end_us;
     writer->recheck_us = end_us + RECHECK_US;
     if (err != FC_OK) {
-        writer->position = (struct fc_changelog_position){0}; /* it may be ahead of the store */
+        writer->position = (struct fc_changelog_position){}; /* it may be ahead of the store */
         writer->more = true;
         return err;
     }

@@ -213,6 +213,6 @@ enum fc_err fc_offer_worker_settle(void *worker, uint64_t request)
 
 struct fc_span fc_offer_worker_uncarried_list(const struct fc_offer_worker *worker)
 {
-    return worker->uncarried_list.failed ? (struct fc_span){0}
+    return worker->uncarried_list.failed ? (struct fc_span){}
                                          : fc_buf_span(&worker->uncarried_list);
 }

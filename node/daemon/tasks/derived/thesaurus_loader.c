@@ -2,7 +2,7 @@
 
 enum fc_err fc_thesaurus_loader_init(struct fc_thesaurus_loader *loader, struct fc_replica *replica)
 {
-    *loader = (struct fc_thesaurus_loader){0};
+    *loader = (struct fc_thesaurus_loader){};
     return fc_thesaurus_slot_create(replica, &loader->slot);
 }
 

@@ -12,7 +12,7 @@ static void update_known(struct fc_clone_watch *watch,
                          void (*inspect)(void *ctx, const struct fc_held *checkpoint), void *ctx)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(watch->service->replica);
-    struct fc_buf stored = {0};
+    struct fc_buf stored = {};
     for (size_t i = 0; i < fc_ledger_checkpoint_count(ledger); i++) {
         const struct fc_held *held = fc_ledger_checkpoint_at(ledger, i);
         const struct fc_hash *hash = &held->record.hash;
@@ -32,7 +32,7 @@ void fc_clone_watch_init(struct fc_clone_watch *watch, struct fc_service *servic
 {
     *watch = (struct fc_clone_watch){
         .service = service, .log = log, .is_after_restore = fc_restored_pending(service->home)};
-    update_known(watch, NULL, NULL);
+    update_known(watch, nullptr, nullptr);
 }
 
 void fc_clone_watch_finish(struct fc_clone_watch *watch)

@@ -109,9 +109,9 @@ static bool needs_reading_key(const struct fc_service *service, const struct fc_
     /* A key that is here but not published was withdrawn, as `leave` does, and is not replaced. */
     bool had_one = local_keys.count + local_keys.unusable > 0;
     fc_reading_keys_finish(&local_keys);
-    if (had_one ||
-        fc_author_key_find(service->home, service->key_places,
-                           &member.certificate->certificate.feed_key, NULL, &feed_key) != FC_OK) {
+    if (had_one || fc_author_key_find(service->home, service->key_places,
+                                      &member.certificate->certificate.feed_key, nullptr,
+                                      &feed_key) != FC_OK) {
         return false;
     }
     fc_author_key_finish(&feed_key);
@@ -155,7 +155,7 @@ static bool has_passed(uint64_t since_ms, uint64_t wait_ms, uint64_t now_ms)
  * This runs at most every RECHECK_MS, and only while some feed has groups. */
 static enum fc_err make_missing_reading_keys(struct fc_group_keeper *keeper, uint64_t now_ms)
 {
-    struct fc_grant *grants = NULL;
+    struct fc_grant *grants = nullptr;
     size_t count = 0;
     enum fc_err err = FC_OK;
     if (!keeper->has_providers || !has_passed(keeper->grants_read_ms, RECHECK_MS, now_ms))
@@ -182,7 +182,7 @@ static enum fc_err refresh_providers(struct fc_group_keeper *keeper, uint64_t no
 {
     const struct fc_service *service = keeper->service;
     const struct fc_buf *providers = &keeper->providers.participants;
-    struct fc_group_check check = {0};
+    struct fc_group_check check = {};
     enum fc_err err = FC_OK;
     for (size_t at = 0; at < providers->len && *deltas < DELTAS_PER_RUN && err == FC_OK;
          at += sizeof check.participant) {

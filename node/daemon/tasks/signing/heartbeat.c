@@ -7,7 +7,7 @@
 static void end_round(struct fc_heartbeats *heartbeats)
 {
     fc_home_names_free(heartbeats->names, heartbeats->count);
-    heartbeats->names = NULL;
+    heartbeats->names = nullptr;
     heartbeats->count = heartbeats->next = 0;
 }
 

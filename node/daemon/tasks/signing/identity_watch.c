@@ -40,7 +40,7 @@ static void describe(const struct check *check, const struct fc_certificate *cer
 static enum fc_err compare_member(struct check *check, struct fc_known_identity *known)
 {
     struct fc_participant member;
-    struct fc_buf now = {0};
+    struct fc_buf now = {};
     if (fc_ledger_participant(check->ledger, &known->participant, &member) != FC_OK)
         return FC_OK;
     describe(check, &member.certificate->certificate, &now);
@@ -62,7 +62,7 @@ static enum fc_err add_new_members(struct check *check, const struct fc_service 
 {
     struct fc_known_identities *known = &check->known;
     const size_t sorted = known->count;
-    struct fc_buf local = {0};
+    struct fc_buf local = {};
     enum fc_err err = fc_service_local_members(service, &local);
     const struct fc_hash *ids = (const struct fc_hash *)(const void *)local.data;
     for (size_t i = 0; i < local.len / sizeof *ids && err == FC_OK; i++) {

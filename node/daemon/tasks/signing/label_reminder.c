@@ -70,7 +70,7 @@ void fc_label_reminder_run(struct fc_label_reminder *reminder, const struct fc_s
     else if (has_alerts)
         fc_board_post(log->board, FC_CONDITION_LABELS_ENDING, "", "see fedcat labels --problems");
     else
-        fc_board_withdraw(log->board, FC_CONDITION_LABELS_ENDING, NULL);
+        fc_board_withdraw(log->board, FC_CONDITION_LABELS_ENDING, nullptr);
     if (has_alerts && now_ms - reminder->logged_ms >= DAY_MS) {
         log_alerts(&survey->alerts, fc_replica_ledger(service->replica), log, now_ms);
         reminder->logged_ms = now_ms;
@@ -83,5 +83,5 @@ void fc_label_reminder_finish(struct fc_label_reminder *reminder)
     if (reminder->survey)
         fc_buf_finish(&reminder->survey->participants);
     free(reminder->survey);
-    reminder->survey = NULL;
+    reminder->survey = nullptr;
 }

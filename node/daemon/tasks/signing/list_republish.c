@@ -15,7 +15,7 @@ static enum fc_err publish(struct fc_service *service, struct fc_span list, enum
 {
     struct fc_document document;
     char key[96];
-    *refusal = fc_document_read(list, &document, NULL);
+    *refusal = fc_document_read(list, &document, nullptr);
     if (*refusal != FC_OK)
         return FC_OK;
     const char *issuer = document.issuer ? document.issuer : "";

@@ -17,7 +17,7 @@ struct run {
 /* Saves this node's own copy of a piece. Returns only the store's errors; a refusal is ignored. */
 static enum fc_err store_piece(const struct run *run, struct fc_span piece)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     fc_pack_array(&arguments, 1);
     fc_pack_bin(&arguments, piece);
     enum fc_err code;
@@ -46,7 +46,7 @@ static enum fc_err publish(const struct run *run, const struct fc_hash *hash, st
 static enum fc_err check_piece(const struct run *run, const struct fc_hash *hash)
 {
     struct fc_rules_carrier *carrier = run->carrier;
-    struct fc_buf stored = {0}, carried = {0};
+    struct fc_buf stored = {}, carried = {};
     bool is_stored = fc_piece_read_copy(run->service->replica, hash, &stored) == FC_OK;
     bool is_carried = fc_piece_read_from_feeds(run->service->replica, hash, &carried) == FC_OK;
     enum fc_err err = FC_OK;
@@ -76,7 +76,7 @@ enum fc_err fc_rules_carrier_run(struct fc_rules_carrier *carrier, struct fc_ser
                                  uint64_t now_ms)
 {
     struct run run = {carrier, service, log, may_publish, now_ms};
-    struct fc_buf hashes = {0};
+    struct fc_buf hashes = {};
     struct fc_hash hash;
     /* Start no round if the last one found nothing to do and nothing has changed since. */
     if (carrier->next == 0) {

@@ -147,7 +147,7 @@ static void report_pause(struct fc_timekeeping *watch, uint64_t now_us)
         if (watch->logged_pause)
             fc_log_say(watch->log, FC_LOG_INFO, "unattended signing has resumed");
         watch->logged_pause = false;
-        fc_board_withdraw(watch->log->board, FC_CONDITION_SIGNING_PAUSED, NULL);
+        fc_board_withdraw(watch->log->board, FC_CONDITION_SIGNING_PAUSED, nullptr);
         return;
     }
     if (fc_health_of(service).membership != FC_MEMBERSHIP_MEMBER)

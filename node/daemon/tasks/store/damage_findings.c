@@ -11,7 +11,7 @@ void fc_damage_findings_finish(struct fc_damage_findings *findings)
 {
     fc_buf_finish(&findings->documents);
     fc_buf_finish(&findings->feeds);
-    *findings = (struct fc_damage_findings){0};
+    *findings = (struct fc_damage_findings){};
 }
 
 void fc_damage_findings_add(void *ctx, const struct fc_damage *damage)
@@ -65,7 +65,7 @@ static enum fc_err repair_feed(struct fc_replica *replica, const struct fc_hash 
     struct fc_feed before, after;
     enum fc_err err = fc_replica_feed_kept(replica, participant, &before);
     if (err == FC_OK)
-        err = fc_replica_repair(replica, FC_VERIFY_FEED, participant, NULL, NULL);
+        err = fc_replica_repair(replica, FC_VERIFY_FEED, participant, nullptr, nullptr);
     if (err == FC_OK)
         err = fc_replica_feed_kept(replica, participant, &after);
     /* The head's hash, or else its version, shows that it is the same one. */
@@ -82,9 +82,9 @@ static enum fc_err repair_all(const struct fc_damage_findings *findings, struct 
     for (size_t at = 0; at < findings->feeds.len && err == FC_OK; at += sizeof none)
         err = repair_feed(replica, (const void *)(findings->feeds.data + at));
     if (err == FC_OK && (findings->feeds.len > 0 || findings->has_arrivals))
-        err = fc_replica_repair(replica, FC_VERIFY_ARRIVALS, &none, NULL, NULL);
+        err = fc_replica_repair(replica, FC_VERIFY_ARRIVALS, &none, nullptr, nullptr);
     if (err == FC_OK && findings->has_index)
-        err = fc_replica_repair(replica, FC_VERIFY_INDEX, &none, NULL, NULL);
+        err = fc_replica_repair(replica, FC_VERIFY_INDEX, &none, nullptr, nullptr);
     return err;
 }
 

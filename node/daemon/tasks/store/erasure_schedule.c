@@ -88,7 +88,7 @@ void fc_erasure_schedule_run(struct fc_erasure_schedule *schedule, uint64_t with
     if (schedule->child > 0 || now_us < schedule->retry_us || !is_due(schedule, within_ms))
         return;
     const char *const arguments[] = {
-        "fedcat", "erase", "--scheduled", "--home", schedule->home->path, NULL};
+        "fedcat", "erase", "--scheduled", "--home", schedule->home->path, nullptr};
     schedule->started_ms = fc_clock_wall_ms();
     schedule->child = fc_spawn_self(arguments);
     if (schedule->child == 0)
@@ -99,7 +99,7 @@ void fc_erasure_schedule_finish(struct fc_erasure_schedule *schedule)
 {
     if (schedule->child > 0) {
         (void)kill(schedule->child, SIGKILL);
-        (void)waitpid(schedule->child, NULL, 0);
+        (void)waitpid(schedule->child, nullptr, 0);
         schedule->child = 0;
     }
 }

@@ -17,7 +17,7 @@ static void check_pages(void *arg)
 {
     struct fc_scrubbing *scrubbing = arg;
     struct fc_kv *kv = fc_replica_kv(scrubbing->replica);
-    struct fc_kv_reader *reader = NULL;
+    struct fc_kv_reader *reader = nullptr;
     struct fc_txn *txn;
     enum fc_err err = fc_kv_reader_open(kv, &reader);
     if (err == FC_OK)
@@ -35,7 +35,7 @@ void fc_scrubbing_finish(struct fc_scrubbing *scrubbing)
     fc_call_wait(&scrubbing->check);
     scrubbing->checking = false;
     fc_scrub_destroy(scrubbing->pass);
-    scrubbing->pass = NULL;
+    scrubbing->pass = nullptr;
 }
 
 static const char *name_of(const struct fc_scrubbing *scrubbing)

@@ -71,8 +71,8 @@ static bool has_feed_key(void *ctx, const struct fc_hash *participant)
 /* What the entries that are stored but not indexed yet will take. */
 static uint64_t pending_index_bytes(struct fc_replica *replica)
 {
-    struct fc_index_progress progress = {0};
-    struct fc_digest stored = {0};
+    struct fc_index_progress progress = {};
+    struct fc_digest stored = {};
     if (fc_replica_index_state(replica) == FC_INDEX_READY ||
         fc_replica_digest(replica, &stored) != FC_OK)
         return 0;
@@ -87,7 +87,7 @@ static uint64_t pending_index_bytes(struct fc_replica *replica)
 static uint64_t usable_bytes(const struct fc_service *service)
 {
     uint64_t free_bytes = 0, total_bytes = 0;
-    struct fc_kv_stat store = {0};
+    struct fc_kv_stat store = {};
     char *path = fc_home_path(service->home, "store");
     const bool is_known = path && fc_file_disk_space(path, &free_bytes, &total_bytes);
     free(path);

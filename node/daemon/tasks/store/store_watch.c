@@ -74,7 +74,7 @@ enum fc_err fc_store_watch_create(const struct fc_store_watch_setup *setup,
     if (!watch)
         return FC_E_NOMEM;
     watch->setup = *setup;
-    pthread_mutex_init(&watch->mutex, NULL);
+    pthread_mutex_init(&watch->mutex, nullptr);
     fc_weekly_check_init(&watch->weekly, setup->service->home);
     fc_damage_listen(setup->service->replica, (struct fc_damage_listener){receive_report, watch});
     return FC_OK;
@@ -86,11 +86,11 @@ void fc_store_watch_destroy(struct fc_store_watch *watch)
         return;
     while (!fc_call_is_done(&watch->call)) {
         fc_reader_cut(watch->reader); /* again, because the job may not have begun to read */
-        nanosleep(&(struct timespec){.tv_nsec = 1000L * 1000}, NULL);
+        nanosleep(&(struct timespec){.tv_nsec = 1000L * 1000}, nullptr);
     }
     fc_call_wait(&watch->call);
     fc_reader_close(watch->reader);
-    fc_damage_listen(watch->setup.service->replica, (struct fc_damage_listener){0});
+    fc_damage_listen(watch->setup.service->replica, (struct fc_damage_listener){});
     fc_weekly_check_finish(&watch->weekly);
     fc_damage_findings_finish(&watch->found);
     fc_damage_findings_finish(&watch->known);
@@ -132,7 +132,7 @@ static void take_reports(struct fc_store_watch *watch, uint64_t now_us)
     pthread_mutex_lock(&watch->mutex);
     struct fc_buf documents = watch->reported;
     const bool is_vague = watch->has_vague_report;
-    watch->reported = (struct fc_buf){0};
+    watch->reported = (struct fc_buf){};
     watch->has_vague_report = false;
     pthread_mutex_unlock(&watch->mutex);
 
@@ -194,7 +194,7 @@ static void update_conditions(struct fc_store_watch *watch, uint64_t now_us)
     if (is_damaged(watch))
         post_damage(watch, now_us);
     else if (!watch->has_stray_words)
-        fc_board_withdraw(log->board, FC_CONDITION_STORE_DAMAGED, NULL);
+        fc_board_withdraw(log->board, FC_CONDITION_STORE_DAMAGED, nullptr);
 
     if (watch->has_healed) {
         watch->has_healed = false;
@@ -203,7 +203,7 @@ static void update_conditions(struct fc_store_watch *watch, uint64_t now_us)
                           "look for \"damage\" in the log");
         watch->healed_us = now_us;
     } else if (watch->healed_us != 0 && now_us - watch->healed_us >= day_us) {
-        fc_board_withdraw(log->board, FC_CONDITION_STORE_REPAIRED, NULL);
+        fc_board_withdraw(log->board, FC_CONDITION_STORE_REPAIRED, nullptr);
         watch->healed_us = 0;
     }
 }
@@ -273,7 +273,7 @@ static void run_job(void *ctx)
         return;
     if (watch->job == JOB_ALL)
         watch->job_err =
-            fc_replica_verify(replica, false, fc_damage_findings_add, NULL, &watch->found);
+            fc_replica_verify(replica, false, fc_damage_findings_add, nullptr, &watch->found);
     else
         watch->job_err =
             fc_replica_verify_besides_feeds(replica, fc_damage_findings_add, &watch->found);
@@ -290,7 +290,7 @@ static void accept_verification(struct fc_store_watch *watch, uint64_t now_us)
     const bool had_rows = fc_damage_findings_has_rows(&watch->known);
     fc_damage_findings_finish(&watch->known);
     watch->known = watch->found;
-    watch->found = (struct fc_damage_findings){0};
+    watch->found = (struct fc_damage_findings){};
     watch->was_repair_refused = false;
     watch->refetched_feeds = count_refetched_feeds(watch);
     (void)list_documents(watch, &watch->known.documents);
@@ -316,7 +316,7 @@ static void finish_job(struct fc_store_watch *watch, uint64_t now_us)
     if (job == JOB_BATCH)
         return;
     fc_reader_close(watch->reader); /* frees what the check of the index has cached */
-    watch->reader = NULL;
+    watch->reader = nullptr;
     watch->verify_us = now_us + (PAUSE_FACTOR * (now_us - watch->job_us));
     if (watch->job_err != FC_OK) {
         fc_log_say(watch->setup.log, FC_LOG_WARNING, "cannot check the store, and will retry: %s",

@@ -15,7 +15,7 @@ void fc_view_scrubbing_finish(struct fc_view_scrubbing *scrubbing)
         return;
     fc_scrubbing_finish(&scrubbing->pass);
     fc_view_pool_release(scrubbing->views, scrubbing->view);
-    scrubbing->view = NULL;
+    scrubbing->view = nullptr;
 }
 
 enum fc_err fc_view_scrubbing_answer(void *ctx, uint64_t *ticket)

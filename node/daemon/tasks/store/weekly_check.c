@@ -23,7 +23,7 @@ static void read_hash(const struct fc_json_value *file, const char *key, struct 
 
 void fc_weekly_check_init(struct fc_weekly_check *check, const struct fc_home *home)
 {
-    struct fc_json_value *file = NULL;
+    struct fc_json_value *file = nullptr;
     *check = (struct fc_weekly_check){.home = home};
     if (fc_state_file_load(fc_home_path(home, file_name), FILE_BYTES, &file) != FC_OK)
         return;
@@ -40,7 +40,7 @@ void fc_weekly_check_init(struct fc_weekly_check *check, const struct fc_home *h
 static void save(struct fc_weekly_check *check)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_uint(json, "stage", check->stage);
     fc_json_uint(json, "started_ms", check->started_ms);
     fc_json_uint(json, "since_ms", check->known_since_ms);
@@ -83,7 +83,7 @@ void fc_weekly_check_schedule(struct fc_weekly_check *check, uint64_t every_ms, 
     if (check->stage == FC_WEEKLY_IDLE && is_due(check, every_ms, now_ms)) {
         check->stage = FC_WEEKLY_FEEDS;
         check->started_ms = now_ms;
-        check->position = (struct fc_entry_id){0};
+        check->position = (struct fc_entry_id){};
         check->is_unsaved = true;
     }
     if (check->is_unsaved && now_us >= check->save_us) {
@@ -104,7 +104,7 @@ void fc_weekly_check_read_batch(struct fc_weekly_check *check, struct fc_reader 
             break;
         err = fc_slow_check_step(replica, &check->position, &bytes);
         if (err == FC_E_CORRUPT) /* not even the next feed can be found */
-            fc_damage_report(replica, NULL);
+            fc_damage_report(replica, nullptr);
         fc_reader_end(reader);
     }
     check->is_unsaved = true;

@@ -56,7 +56,7 @@ void fc_iso_map_corners(struct fc_xml_map *map, struct fc_xml_subject *subject,
     }
     if (!strstr(fc_xml_text(node, "@crs"), "4326"))
         fc_iso_add_box(map, subject, (const char *[]){lower[0], lower[1], upper[0], upper[1]});
-    else if (strtod(lower[0], NULL) > strtod(upper[0], NULL))
+    else if (strtod(lower[0], nullptr) > strtod(upper[0], nullptr))
         fc_iso_add_box(map, subject, (const char *[]){upper[0], lower[1], lower[0], upper[1]});
     else
         fc_iso_add_box(map, subject, (const char *[]){lower[1], lower[0], upper[1], upper[0]});
@@ -66,7 +66,7 @@ void fc_iso_map_corners(struct fc_xml_map *map, struct fc_xml_subject *subject,
  * matches either name, and "a,b" matches all of a before b. A row with `once` applies only while
  * the property has no value. */
 const struct fc_xml_rule fc_iso_dublin_core_rules[] = {
-    FC_ISO_CALL(".", NULL, fc_xml_map_titles, .type = "title"),
+    FC_ISO_CALL(".", nullptr, fc_xml_map_titles, .type = "title"),
     FC_XML_RULE("alternative", FC_DCT "alternative", FC_XML_TEXT),
     FC_XML_RULE("abstract|description", FC_DCT "description", FC_XML_TEXT),
     FC_XML_RULE("identifier", FC_DCT "identifier", FC_XML_PLAIN),
@@ -85,6 +85,6 @@ const struct fc_xml_rule fc_iso_dublin_core_rules[] = {
     FC_ISO_CALL("spatial|coverage", FC_DCT "spatial", fc_iso_map_texts, .type = FC_DCT "Location"),
     FC_ISO_CALL("language", FC_DCT "language", fc_iso_map_language),
     FC_ISO_CALL("license,accessRights,rights", FC_DCT "rights", add_rights),
-    FC_ISO_CALL("URI|references", NULL, add_link),
-    FC_ISO_CALL("BoundingBox|WGS84BoundingBox", NULL, fc_iso_map_corners),
+    FC_ISO_CALL("URI|references", nullptr, add_link),
+    FC_ISO_CALL("BoundingBox|WGS84BoundingBox", nullptr, fc_iso_map_corners),
     FC_XML_END};

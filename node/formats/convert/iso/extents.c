@@ -81,7 +81,7 @@ static const struct fc_xml_rule period[] = {
  * "," separates whole paths. xml_map/xml_tree.h has the full syntax. */
 #define INCLUDED "geographicElement/*[!./extentTypeCode/*=false|0]"
 const struct fc_xml_rule fc_iso_extent_rules[] = {
-    FC_ISO_CALL(INCLUDED "[./westBoundLongitude]", NULL, add_box),
+    FC_ISO_CALL(INCLUDED "[./westBoundLongitude]", nullptr, add_box),
     /* Polygons, if the extent has no bounding box. */
     FC_ISO_CALL(".[!./geographicElement/*/westBoundLongitude]/" INCLUDED
                 "/polygon/**/posList|coordinates",

@@ -44,7 +44,7 @@ static void add_identifier(struct fc_xml_map *map, struct fc_xml_subject *subjec
         const char *separator = strchr("/#=:", space[strlen(space) - 1]) ? "" : "/";
         code = fc_xml_sprintf(map, "%s%s%s", space, separator, code);
     }
-    fc_xml_add_text(map, subject, rule->property, code[0] ? code : href, NULL);
+    fc_xml_add_text(map, subject, rule->property, code[0] ? code : href, nullptr);
 }
 
 /* Adds an update frequency by its IRI. An unknown one becomes a blank node with a label. */
@@ -54,7 +54,7 @@ static void add_frequency(struct fc_xml_map *map, struct fc_xml_subject *subject
     struct fc_xml_subject labelled = fc_xml_child(subject, rule->property, FC_DCT "Frequency");
     if (!fc_iso_add_code(map, subject, rule->property, FC_CODES_FREQUENCY, fc_iso_value(node)))
         fc_xml_add_text(map, &labelled, FC_ISO_LABEL, fc_xml_text(node, "*,*/@codeListValue"),
-                        NULL);
+                        nullptr);
 }
 
 /* Maps an ISO progress code to an EU dataset status. The rule's `type` is the start of its IRI. */
@@ -90,7 +90,7 @@ static void add_reference_system(struct fc_xml_map *map, struct fc_xml_subject *
             map, subject, rule->property,
             fc_xml_sprintf(map, "http://www.opengis.net/def/crs/EPSG/0/%.*s", digits, number));
     } else {
-        fc_xml_add_text(map, &named, FC_DCT "title", code, NULL);
+        fc_xml_add_text(map, &named, FC_DCT "title", code, nullptr);
     }
 }
 
@@ -110,7 +110,7 @@ static void add_scale(struct fc_xml_map *map, struct fc_xml_subject *subject,
 {
     if (node->text[0])
         fc_xml_add_text(map, subject, rule->property, fc_xml_sprintf(map, "1:%s", node->text),
-                        NULL);
+                        nullptr);
 }
 
 #define DATA_THEME "http://publications.europa.eu/resource/authority/data-theme/"
@@ -153,7 +153,7 @@ static const char *find_inspire_theme(const char *name)
             at += len + 1;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Chooses the property for a keyword's IRI by its vocabulary. "bna" holds the categories of
@@ -221,7 +221,7 @@ static void add_topic(struct fc_xml_map *map, struct fc_xml_subject *subject,
             return;
         }
     }
-    fc_xml_add_text(map, subject, FC_DCAT "keyword", topic, NULL);
+    fc_xml_add_text(map, subject, FC_DCAT "keyword", topic, nullptr);
 }
 
 static const struct fc_xml_rule citation[] = {
@@ -236,7 +236,7 @@ static const struct fc_xml_rule citation[] = {
     FC_XML_END};
 
 static const struct fc_xml_rule identification[] = {
-    FC_XML_RULE("citation/*", NULL, FC_XML_NODE, .rules = citation),
+    FC_XML_RULE("citation/*", nullptr, FC_XML_NODE, .rules = citation),
     FC_ISO_CALL("abstract,purpose", FC_DCT "description", fc_iso_map_texts, .once = true),
     FC_ISO_CALL("purpose", FC_ISO_GEODCAT "purpose", fc_iso_map_texts),
     FC_ISO_CALL("supplementalInformation", "http://www.w3.org/2000/01/rdf-schema#comment",
@@ -245,7 +245,7 @@ static const struct fc_xml_rule identification[] = {
                 .type = "http://publications.europa.eu/resource/authority/dataset-status/"),
     FC_ISO_CALL("language,defaultLocale|otherLocale/*/language", FC_DCT "language",
                 fc_iso_map_language),
-    FC_ISO_CALL("descriptiveKeywords|keywords/*", NULL, add_keywords),
+    FC_ISO_CALL("descriptiveKeywords|keywords/*", nullptr, add_keywords),
     FC_ISO_CALL("topicCategory", FC_ISO_GEODCAT "topicCategory", add_topic),
     FC_ISO_CALL("resourceMaintenance/*/maintenanceAndUpdateFrequency", FC_DCT "accrualPeriodicity",
                 add_frequency, .once = true),
@@ -256,14 +256,14 @@ static const struct fc_xml_rule identification[] = {
     FC_XML_RULE("spatialResolution/*/equivalentScale/*/denominator/*",
                 FC_ISO_GEODCAT "spatialResolutionAsText", FC_XML_CALL, .call = add_scale),
     FC_XML_RULE("graphicOverview/*/fileName/*", FC_FOAF "depiction", FC_XML_IRI),
-    FC_XML_RULE("extent/*", NULL, FC_XML_NODE, .rules = fc_iso_extent_rules),
-    FC_ISO_CALL(".", NULL, fc_iso_map_rights),
+    FC_XML_RULE("extent/*", nullptr, FC_XML_NODE, .rules = fc_iso_extent_rules),
+    FC_ISO_CALL(".", nullptr, fc_iso_map_rights),
     FC_ISO_CALL("serviceType[./*=discovery|view|download|transformation|invoke|other]",
                 FC_ISO_GEODCAT "serviceType", fc_iso_map_code,
                 .type = CODE_LIST "SpatialDataServiceType/"),
     /* A service's endpoint comes from its GetCapabilities operation, or else from the first
      * operation that has a URL. */
-    FC_ISO_CALL("containsOperations/*[./operationName/*=GetCapabilities]", NULL,
+    FC_ISO_CALL("containsOperations/*[./operationName/*=GetCapabilities]", nullptr,
                 fc_iso_map_operation),
     FC_ISO_CALL("containsOperations/*", FC_DCAT "endpointURL", fc_iso_map_operation, .once = true),
     FC_ISO_CALL("operatesOn", FC_DCAT "servesDataset", fc_iso_map_served_dataset),
@@ -278,8 +278,8 @@ static void add_identification(struct fc_xml_map *map, struct fc_xml_subject *su
 }
 
 const struct fc_xml_rule fc_iso_rules[] = {
-    FC_ISO_CALL(".", NULL, add_identification, .rules = identification),
-    FC_ISO_CALL(".", NULL, fc_iso_map_parties),
+    FC_ISO_CALL(".", nullptr, add_identification, .rules = identification),
+    FC_ISO_CALL(".", nullptr, fc_iso_map_parties),
     FC_ISO_CALL("fileIdentifier,metadataIdentifier/*/code", FC_DCT "identifier", fc_iso_map_plain,
                 .once = true),
     FC_ISO_CALL("parentIdentifier,parentMetadata/@uuidref,parentMetadata/*/identifier/*/code",
@@ -288,7 +288,7 @@ const struct fc_xml_rule fc_iso_rules[] = {
                 FC_ISO_GEODCAT "referenceSystem", add_reference_system),
     FC_ISO_CALL("distributionInfo/**/distributionFormat|distributorFormat/*", FC_DCT "format",
                 fc_iso_map_format),
-    FC_ISO_CALL(".", NULL, fc_iso_map_links),
+    FC_ISO_CALL(".", nullptr, fc_iso_map_links),
     FC_ISO_CALL("dataQualityInfo/*/lineage/*/statement,resourceLineage/*/statement",
                 FC_DCT "provenance", fc_iso_map_texts, .type = FC_DCT "ProvenanceStatement"),
     FC_ISO_CALL("dataQualityInfo/*/report/*/result/*[./pass/*=true|1]/specification",

@@ -7,20 +7,20 @@
  * The last row matches any other role. */
 static const struct role {
     const char *code, *property;
-} roles[] = {{"publisher", NULL},
+} roles[] = {{"publisher", nullptr},
              {"owner", FC_DCT "rightsHolder"},
              {"rightsHolder", FC_DCT "rightsHolder"},
              {"custodian", FC_ISO_GEODCAT "custodian"},
              {"resourceProvider", FC_ISO_GEODCAT "resourceProvider"},
              {"originator", FC_DCT "creator"},
              {"author", FC_DCT "creator"},
-             {"pointOfContact", NULL},
+             {"pointOfContact", nullptr},
              {"distributor", FC_ISO_GEODCAT "distributor"},
              {"principalInvestigator", FC_ISO_GEODCAT "principalInvestigator"},
              {"coAuthor", FC_DCT "creator"},
              {"processor", FC_ISO_GEODCAT "processor"},
              {"user", FC_ISO_GEODCAT "user"},
-             {NULL, FC_DCT "contributor"}};
+             {nullptr, FC_DCT "contributor"}};
 
 static const struct role *role_of(const struct fc_xml_node *party)
 {
@@ -35,7 +35,7 @@ static const struct role *role_of(const struct fc_xml_node *party)
 static bool stop_at_name(void *ctx, const struct fc_xml_node *name)
 {
     bool named = fc_iso_value(name)[0];
-    *(const struct fc_xml_node **)ctx = named ? name : NULL;
+    *(const struct fc_xml_node **)ctx = named ? name : nullptr;
     return !named;
 }
 
@@ -43,7 +43,7 @@ static bool stop_at_name(void *ctx, const struct fc_xml_node *name)
  * then the position. */
 static const struct fc_xml_node *name_of(const struct fc_xml_node *party)
 {
-    const struct fc_xml_node *name = NULL;
+    const struct fc_xml_node *name = nullptr;
     (void)fc_xml_each(party,
                       "organisationName,party/*/name,individualName,party/*/individual/*/name,"
                       "positionName,party/**/positionName",
@@ -107,8 +107,8 @@ void fc_iso_map_parties(struct fc_xml_map *map, struct fc_xml_subject *subject,
                       "identificationInfo/*/pointOfContact/*,identificationInfo/*/citation/*/"
                       "citedResponsibleParty/*,"
                       "distributionInfo/*/distributor/*/distributorContact/*");
-    const struct fc_xml_node *publisher = NULL, *first_with_email = NULL;
-    const struct role *best_so_far = NULL;
+    const struct fc_xml_node *publisher = nullptr, *first_with_email = nullptr;
+    const struct role *best_so_far = nullptr;
     (void)rule;
     for (; *parties; parties++) {
         const struct role *role = role_of(*parties);

@@ -59,7 +59,7 @@ static void add_original(struct fc_xml_map *map, struct fc_xml_subject *subject,
         return;
     }
     struct fc_xml_subject original = {.parent = subject, .property = FC_FOAF "isPrimaryTopicOf"};
-    fc_xml_add_text(map, &original, FC_DCT "identifier", id, NULL);
+    fc_xml_add_text(map, &original, FC_DCT "identifier", id, nullptr);
     fc_xml_add_iri(map, &original, FC_DCT "source", origin->file);
 }
 
@@ -72,7 +72,7 @@ static void describe_record(struct fc_xml_map *map, const char *key, const char 
         fc_iso_language(fc_iso_value_at(record->root, "language,defaultLocale/*/language"));
     /* Texts default to the record's language. Dublin Core states only the language of the resource,
      * so its texts get none. */
-    map->language = language && !dublin_core ? language->code : NULL;
+    map->language = language && !dublin_core ? language->code : nullptr;
     record->is_service = strcmp(subject.type, FC_DCAT "DataService") == 0;
     record->locales = fc_xml_select(map, record->root, "locale|defaultLocale|otherLocale/*");
     fc_xml_map(map, &subject, record->root, dublin_core ? fc_iso_dublin_core_rules : fc_iso_rules);
@@ -94,7 +94,7 @@ enum fc_err fc_iso_add(struct fc_catalogue *catalogue, const struct fc_xml_node 
     struct fc_xml_map map = {
         .rdf = catalogue->rdf, .diagnostics = &catalogue->odds, .ctx = &context};
     bool dublin_core = is_dublin_core(record->name);
-    const char *id = fc_iso_identifier(record), *problem = NULL;
+    const char *id = fc_iso_identifier(record), *problem = nullptr;
     const char *key = origin->key ? origin->key : fc_iso_key(&map, id);
 
     /* Convert the record, unless it is unusable or its key was used before. */
@@ -118,7 +118,7 @@ enum fc_err fc_iso_add(struct fc_catalogue *catalogue, const struct fc_xml_node 
      * records there too, with a NULL key or at least by their number, so that their entries are not
      * taken for deleted. */
     if (origin->service && id[0])
-        fc_inventory_record(&catalogue->inventory, id, problem ? NULL : key);
+        fc_inventory_record(&catalogue->inventory, id, problem ? nullptr : key);
     else if (problem && !origin->key)
         catalogue->inventory.unidentified++;
     return fc_xml_map_finish(&map);
@@ -154,7 +154,7 @@ enum fc_err fc_iso_add_bytes(struct fc_catalogue *catalogue, const char *key, st
 {
     struct reader reader = {.catalogue = catalogue, .origin = {.key = key}};
     struct fc_xml_records records = {.ctx = &reader, .each = add_record};
-    struct fc_error error = {0};
+    struct fc_error error = {};
     enum fc_err err = fc_xml_records_read(bytes, &records, &catalogue->odds, &error);
     if (err == FC_E_FORMAT) {
         (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE,
@@ -190,7 +190,7 @@ enum fc_err fc_iso_add_file(struct fc_catalogue *catalogue, const struct fc_cata
 {
     struct reader reader = {.catalogue = catalogue};
     struct fc_xml_records records = {.ctx = &reader, .is_record = is_record, .each = add_record};
-    reader.origin.file = file->base && fc_xml_is_url(file->base) ? file->base : NULL;
+    reader.origin.file = file->base && fc_xml_is_url(file->base) ? file->base : nullptr;
     catalogue->odds.file = file->name;
     enum fc_err err = fc_xml_records_read(file->bytes, &records, &catalogue->odds, error);
     catalogue->inventory.unidentified += records.skipped;

@@ -26,7 +26,7 @@ static const char *service_format(const char *protocol)
     for (size_t i = 0; i < sizeof protocols / sizeof protocols[0]; i++)
         if (strcasestr(protocol, protocols[i][0]))
             return protocols[i][1];
-    return NULL;
+    return nullptr;
 }
 
 static void add_format(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *name)
@@ -34,7 +34,7 @@ static void add_format(struct fc_xml_map *map, struct fc_xml_subject *subject, c
     struct fc_xml_subject other =
         fc_xml_child(subject, FC_DCT "format", FC_DCT "MediaTypeOrExtent");
     if (!fc_iso_add_code(map, subject, FC_DCT "format", FC_CODES_FORMAT, name))
-        fc_xml_add_text(map, &other, FC_ISO_LABEL, name, NULL);
+        fc_xml_add_text(map, &other, FC_ISO_LABEL, name, nullptr);
 }
 
 static const char *format_name(const struct fc_xml_node *format)
@@ -83,7 +83,7 @@ static void add_page(struct fc_xml_map *map, struct fc_xml_subject *subject, con
 static bool is_word_of(const char *words, const char *word)
 {
     size_t len = strlen(word);
-    const char *at = len > 0 ? strcasestr(words, word) : NULL;
+    const char *at = len > 0 ? strcasestr(words, word) : nullptr;
     return at && at > words && at[-1] == ' ' && at[len] == ' ';
 }
 
@@ -137,7 +137,7 @@ static bool is_download(const struct fc_iso_link *link, const char *file_format,
     bool mentions_download =
         strcasestr(link->url, "/download/") || strcasestr(link->url, "/download?");
     for (size_t i = 0; i < sizeof words / sizeof words[0] && !mentions_download; i++)
-        mentions_download = strcasestr(name, words[i]) != NULL;
+        mentions_download = strcasestr(name, words[i]) != nullptr;
     return file_format ? !strcasestr(link->protocol, "WWW:LINK") : mentions_download;
 }
 
@@ -183,12 +183,12 @@ void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
 
     const char *name = fc_iso_value(fc_iso_value(link->title)[0] ? link->title : link->description);
     const char *file_format = file_format_of(map, url, name);
-    const char *service_type = detect_service(map, link->protocol, url, file_format != NULL);
+    const char *service_type = detect_service(map, link->protocol, url, file_format != nullptr);
     const char *output = fc_iso_parameter(map, url, "outputFormat");
     const struct fc_code *output_format = fc_code_find(FC_CODES_FORMAT, fc_span_str(output));
     if (output_format && !record->is_service && strcasestr(url, "request=GetFeature")) {
         file_format = output_format->code; /* a complete WFS query gives a file */
-        service_type = NULL;
+        service_type = nullptr;
     }
 
     /* A service's record gets endpoints and pages. In any other record, a link to a service or to
@@ -205,7 +205,7 @@ void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
             fc_xml_child(subject, FC_DCAT "distribution", FC_DCAT "Distribution");
         fc_xml_add_iri(map, &node, FC_DCAT "accessURL", url);
         fc_xml_add_iri(map, &node, FC_DCAT "downloadURL",
-                       file_format && !service_type ? url : NULL);
+                       file_format && !service_type ? url : nullptr);
         fc_iso_add_texts(map, &node, FC_DCT "title", link->title);
         fc_iso_add_texts(map, &node, FC_DCT "description", link->description);
         const char *format = service_type ? service_type : file_format;

@@ -16,8 +16,8 @@
 
 static const char *strictest_license(const struct fc_license_mentions *found)
 {
-    const char *first_open_iri = NULL;
-    bool is_restricted = found->restriction != NULL;
+    const char *first_open_iri = nullptr;
+    bool is_restricted = found->restriction != nullptr;
     for (unsigned i = 0; i < found->count; i++) {
         const struct fc_code *code = found->codes[i];
         if (!code->open && code->iri)
@@ -26,12 +26,12 @@ static const char *strictest_license(const struct fc_license_mentions *found)
         if (!first_open_iri)
             first_open_iri = code->iri;
     }
-    return is_restricted ? NULL : first_open_iri;
+    return is_restricted ? nullptr : first_open_iri;
 }
 
 const char *fc_iso_license_in(const char *text)
 {
-    struct fc_license_mentions found = {0};
+    struct fc_license_mentions found = {};
     fc_license_mentions_add(fc_span_str(text), &found);
     return strictest_license(&found);
 }
@@ -48,7 +48,7 @@ static const char *find_unknown_license(struct fc_xml_map *map, const struct fc_
         "resourceConstraints/*[./useConstraints]/otherConstraints|useLimitation/Anchor,"
         "resourceConstraints/*/reference/*/onlineResource/*/linkage/*");
     for (; *at; at++) {
-        struct fc_license_mentions found = {0};
+        struct fc_license_mentions found = {};
         const char *href = fc_xml_text(*at, "@href"), *text = (*at)->text;
         const char *url = href[0] ? href : text;
         fc_license_mentions_add(fc_span_str(href), &found);
@@ -60,7 +60,7 @@ static const char *find_unknown_license(struct fc_xml_map *map, const struct fc_
         if (!has_known_license || is_called_license)
             return url;
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Adds the licences that any constraint mentions, and sets `record->license`, which the
@@ -69,7 +69,7 @@ static void add_licenses(struct fc_xml_map *map, struct fc_xml_subject *subject,
                          const struct fc_xml_node *resource)
 {
     struct fc_iso_record *record = map->ctx;
-    struct fc_license_mentions found = {0};
+    struct fc_license_mentions found = {};
     const struct fc_xml_node *const *at = fc_xml_select(map, resource, "resourceConstraints/**");
     for (; *at; at++) {
         fc_license_mentions_add(fc_span_str(fc_xml_text(*at, "@href")), &found);

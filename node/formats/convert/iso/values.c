@@ -36,7 +36,7 @@ static const char *language_of(const struct fc_xml_map *map, const struct fc_xml
     enum { LOCALES_SEARCHED = 100 };
     const struct fc_iso_record *record = map->ctx;
     const char *id = fc_xml_text(translation, "@locale");
-    const struct fc_code *code = NULL;
+    const struct fc_code *code = nullptr;
     if (id[0] == '#')
         id++;
     for (size_t i = 0; i < LOCALES_SEARCHED && record->locales[i] && !code; i++)
@@ -46,7 +46,7 @@ static const char *language_of(const struct fc_xml_map *map, const struct fc_xml
         id += strlen("locale-");
     if (!code)
         code = fc_iso_language(id);
-    return code ? code->code : NULL;
+    return code ? code->code : nullptr;
 }
 
 void fc_iso_add_texts(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
@@ -70,7 +70,7 @@ bool fc_iso_add_code(struct fc_xml_map *map, struct fc_xml_subject *subject, con
                      enum fc_code_list list, const char *text)
 {
     const struct fc_code *code = fc_code_find(list, fc_span_str(text));
-    fc_xml_add_iri(map, subject, property, code ? code->iri : NULL);
+    fc_xml_add_iri(map, subject, property, code ? code->iri : nullptr);
     return code && code->iri;
 }
 
@@ -79,7 +79,7 @@ const char *fc_iso_parameter(struct fc_xml_map *map, const char *url, const char
     size_t len = strlen(name);
     for (const char *at = strchr(url, '?'); at; at = strchr(at + 1, '&')) {
         if (strncasecmp(at + 1, name, len) == 0 && at[1 + len] == '=') {
-            struct fc_buf decoded = {0};
+            struct fc_buf decoded = {};
             const char *value = at + len + 2;
             enum fc_err err =
                 fc_percent_decode(fc_span(value, strcspn(value, "&#")), true, &decoded);
@@ -98,7 +98,7 @@ const char *fc_iso_key(struct fc_xml_map *map, const char *id)
     const char *service = ((const struct fc_iso_record *)map->ctx)->origin->service;
     struct fc_span text = fc_span_str(id);
     if (!id[0])
-        return NULL;
+        return nullptr;
     if (fc_ascii_is_uuid(id))
         return fc_xml_sprintf(map, "urn:uuid:%s", id);
     /* A URN or URL is used as it is, unless it is in fedcat's own namespace. record.h describes the
@@ -147,7 +147,7 @@ void fc_iso_map_language(struct fc_xml_map *map, struct fc_xml_subject *subject,
     if (code && code->iri)
         fc_xml_add_iri(map, subject, rule->property, code->iri);
     else
-        fc_xml_add_text(map, subject, rule->property, fc_iso_value(node), NULL);
+        fc_xml_add_text(map, subject, rule->property, fc_iso_value(node), nullptr);
 }
 
 /* Links to another record, given by its identifier. */

@@ -35,11 +35,11 @@ void fc_coverage_add_period(struct fc_json_map *map, fc_rdf_id dataset, const ch
     if (is_open_end(start) && is_open_end(end))
         return;
 
-    fc_rdf_id period = fc_json_map_node(map, NULL);
+    fc_rdf_id period = fc_json_map_node(map, nullptr);
     fc_json_map_link(map, dataset, FC_DCT "temporal", period);
     fc_json_map_add(map, period, FC_RDF_TYPE, FC_JSON_AS_IRI, FC_DCT "PeriodOfTime");
-    fc_json_map_add(map, period, FC_DCAT "startDate", FC_JSON_AS_DATE, has_start ? start : NULL);
-    fc_json_map_add(map, period, FC_DCAT "endDate", FC_JSON_AS_DATE, has_end ? end : NULL);
+    fc_json_map_add(map, period, FC_DCAT "startDate", FC_JSON_AS_DATE, has_start ? start : nullptr);
+    fc_json_map_add(map, period, FC_DCAT "endDate", FC_JSON_AS_DATE, has_end ? end : nullptr);
     /* Keep the whole text as a label if either end is neither a date nor open. */
     if ((!has_start && !is_open_end(start)) || (!has_end && !is_open_end(end))) {
         fc_json_map_add(map, period, "http://www.w3.org/2000/01/rdf-schema#label", FC_JSON_AS_PLAIN,
@@ -88,7 +88,7 @@ bool fc_coverage_add_coordinates(struct fc_json_map *map, fc_rdf_id dataset, con
     if (!fc_bbox_parse(fc_span_str(text), &box))
         return false;
 
-    fc_rdf_id location = fc_json_map_node(map, NULL);
+    fc_rdf_id location = fc_json_map_node(map, nullptr);
     fc_json_map_link(map, dataset, property, location);
     fc_json_map_add(map, location, FC_RDF_TYPE, FC_JSON_AS_IRI, FC_DCT "Location");
     fc_coverage_add_box(map, location, &box);

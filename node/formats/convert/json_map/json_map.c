@@ -41,7 +41,7 @@ static const char *scalar_text(struct fc_json_map *map, const struct fc_json_vie
 static const struct fc_json_view *find_member(const struct fc_json_view *object,
                                               struct fc_span name)
 {
-    const struct fc_json_view *item = fc_json_view_is_object(object) ? object->first : NULL;
+    const struct fc_json_view *item = fc_json_view_is_object(object) ? object->first : nullptr;
     while (item && !fc_span_eq(item->name, name))
         item = item->next;
     return item;
@@ -50,7 +50,7 @@ static const struct fc_json_view *find_member(const struct fc_json_view *object,
 /* `filter` is "name=text", or empty. */
 static bool passes_filter(const struct fc_json_view *value, struct fc_span filter)
 {
-    const uint8_t *equals = filter.len ? memchr(filter.data, '=', filter.len) : NULL;
+    const uint8_t *equals = filter.len ? memchr(filter.data, '=', filter.len) : nullptr;
     if (!equals)
         return true;
     size_t len = (size_t)(equals - filter.data);
@@ -69,7 +69,7 @@ static void add_node(const struct walk *walk, const struct fc_json_view *value)
         if (rule->flags & FC_JSON_RULE_REQUIRED && !fc_json_map_find(map, value, rule->path))
             return;
     const struct fc_json_shape untyped = {.rules = shape->rules};
-    fc_rdf_id node = fc_json_map_node(map, NULL);
+    fc_rdf_id node = fc_json_map_node(map, nullptr);
     uint64_t before = map->statements;
     fc_json_map_describe(map, node, &untyped, value);
     if (map->statements > before) {
@@ -97,10 +97,10 @@ static const char *language_tag(struct fc_json_map *map, struct fc_span name)
     const char *text = (const char *)name.data;
     size_t len = strcspn(text, "_-");
     if (len < 2 || len > 3 || fc_ascii_eq(name, "url") || fc_ascii_eq(name, "uri"))
-        return NULL;
+        return nullptr;
     if (text[len])
         text = fc_json_map_sprintf(map, "%.*s-%s", (int)len, text, text + len + 1);
-    return fc_rdf_language_ok(fc_span_str(text)) ? text : NULL;
+    return fc_rdf_language_ok(fc_span_str(text)) ? text : nullptr;
 }
 
 /* Adds the texts of {"de": ..., "fr": ...}. Returns false if the object is not such a map. */
@@ -125,7 +125,7 @@ static bool add_language_map(const struct walk *walk, const struct fc_json_view 
 
 static void add_geojson(const struct walk *walk, const struct fc_json_view *object)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     fc_json_view_write(object, &text);
     fc_buf_append(&text, "", 1);
     if (text.failed)
@@ -163,10 +163,10 @@ static const struct fc_json_view *decode_embedded_json(struct fc_json_map *map,
                                                        const struct fc_json_view *value)
 {
     const char *text = fc_json_view_text(value);
-    const struct fc_json_view *inner = NULL;
+    const struct fc_json_view *inner = nullptr;
     if (!text || (text[0] != '[' && text[0] != '{'))
         return value;
-    enum fc_err err = fc_json_view_load(&map->arena, value->text, false, &inner, NULL);
+    enum fc_err err = fc_json_view_load(&map->arena, value->text, false, &inner, nullptr);
     if (err == FC_E_NOMEM)
         map->err = err;
     return err == FC_OK ? inner : value;
@@ -201,7 +201,7 @@ static void follow_path(struct walk *walk, const struct fc_json_view *value, str
         if (is_empty(next) && walk->map->fallback && fc_json_view_is_object(value))
             next = walk->map->fallback(value, name);
         path += name.len;
-        filter = fc_span(NULL, 0);
+        filter = fc_span(nullptr, 0);
         if (*path == '[') {
             filter = fc_span(path + 1, strcspn(path + 1, "]"));
             path += filter.len + strlen("[]");
@@ -216,9 +216,9 @@ static void follow_alternatives(struct walk *walk, const struct fc_json_view *fr
                                 const char *path)
 {
     while (path && !walk->first) {
-        follow_path(walk, from, fc_span(NULL, 0), path);
+        follow_path(walk, from, fc_span(nullptr, 0), path);
         path = strchr(path, '|');
-        path = path ? path + 1 : NULL;
+        path = path ? path + 1 : nullptr;
     }
 }
 

@@ -79,7 +79,7 @@ struct fc_json_rule {
      .form = FC_JSON_AS_CUSTOM,                                                                    \
      .flags = (flags_),                                                                            \
      .convert = (convert_)}
-#define FC_JSON_END {.path = NULL}
+#define FC_JSON_END {.path = nullptr}
 
 /* The class of a node, and the rules that describe it. */
 struct fc_json_shape {

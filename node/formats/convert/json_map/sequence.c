@@ -18,7 +18,7 @@ const struct fc_json_view *fc_json_sequence_load(struct fc_json_sequence *sequen
          * deleted. */
         char id[256];
         fc_json_skim_text(fc_json_skim_member(text, "id"), id, sizeof id);
-        fc_inventory_record(&map->catalogue->inventory, id[0] ? id : place, NULL);
+        fc_inventory_record(&map->catalogue->inventory, id[0] ? id : place, nullptr);
         if (!id[0])
             map->catalogue->inventory.unidentified++;
     }
@@ -27,7 +27,7 @@ const struct fc_json_view *fc_json_sequence_load(struct fc_json_sequence *sequen
 
 void fc_json_sequence_add_total(struct fc_json_map *map, uint64_t total)
 {
-    fc_json_map_add(map, fc_json_map_node(map, NULL), FC_HYDRA "totalItems", FC_JSON_AS_COUNT,
+    fc_json_map_add(map, fc_json_map_node(map, nullptr), FC_HYDRA "totalItems", FC_JSON_AS_COUNT,
                     fc_json_map_sprintf(map, "%" PRIu64, total));
 }
 
@@ -38,7 +38,7 @@ static size_t value_len(struct fc_span text)
     struct fc_span item;
     bool more = fc_json_skim_open(&skim, text);
     while (more)
-        more = fc_json_skim_next(&skim, NULL, &item);
+        more = fc_json_skim_next(&skim, nullptr, &item);
     return skim.broken ? 0 : (size_t)(skim.at - text.data);
 }
 
@@ -54,7 +54,7 @@ enum fc_err fc_json_sequence_convert(
     struct fc_error *error)
 {
     struct fc_json_map map = {.catalogue = catalogue};
-    struct fc_json_sequence sequence = {0};
+    struct fc_json_sequence sequence = {};
     const struct fc_span input = file->bytes;
     const bool is_json_lines = fc_json_skim_is_complete(first_line(input));
     /* Each round consumes `len` bytes: one of white space, a whole value, or a broken line. */

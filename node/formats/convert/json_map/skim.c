@@ -92,7 +92,7 @@ struct fc_span fc_json_skim_member(struct fc_span object, const char *name)
             if (fc_span_eq(found, fc_span_str(name)))
                 return value;
     }
-    return fc_span(NULL, 0);
+    return fc_span(nullptr, 0);
 }
 
 bool fc_json_skim_is_complete(struct fc_span text)
@@ -101,7 +101,7 @@ bool fc_json_skim_is_complete(struct fc_span text)
     struct fc_span value;
     bool more = fc_json_skim_open(&skim, text);
     while (more)
-        more = fc_json_skim_next(&skim, NULL, &value);
+        more = fc_json_skim_next(&skim, nullptr, &value);
     return !skim.broken && peek(&skim) == 0 && skim.at == skim.end;
 }
 
@@ -114,7 +114,7 @@ bool fc_json_skim_count(struct fc_span value, uint64_t *count)
 
 void fc_json_skim_text(struct fc_span value, char *out, size_t size)
 {
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     struct fc_span text;
     out[0] = 0;
     if (value.len == 0)

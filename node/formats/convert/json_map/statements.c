@@ -18,7 +18,7 @@ enum fc_err fc_json_map_finish(struct fc_json_map *map)
 {
     (void)ensure_graph(map); /* a page without records still has a graph */
     fc_arena_finish(&map->arena);
-    map->record = NULL;
+    map->record = nullptr;
     return map->err;
 }
 
@@ -26,9 +26,9 @@ const char *fc_json_map_sprintf(struct fc_json_map *map, const char *format, ...
 {
     va_list arguments;
     va_start(arguments, format);
-    int len = vsnprintf(NULL, 0, format, arguments);
+    int len = vsnprintf(nullptr, 0, format, arguments);
     va_end(arguments);
-    char *text = len < 0 ? NULL : fc_arena_alloc(&map->arena, (size_t)len + 1);
+    char *text = len < 0 ? nullptr : fc_arena_alloc(&map->arena, (size_t)len + 1);
     if (!text) {
         map->err = FC_E_NOMEM;
         return "";
@@ -41,7 +41,7 @@ const char *fc_json_map_sprintf(struct fc_json_map *map, const char *format, ...
 
 const char *fc_json_map_escape(struct fc_json_map *map, const char *text)
 {
-    struct fc_buf escaped = {0};
+    struct fc_buf escaped = {};
     fc_percent_encode(fc_span_str(text), &escaped);
     fc_buf_append(&escaped, "", 1);
     if (escaped.failed)
@@ -61,12 +61,12 @@ void fc_json_map_report(struct fc_json_map *map, const char *problem)
 const struct fc_json_view *fc_json_map_load(struct fc_json_map *map, struct fc_span text,
                                             const char *place)
 {
-    const struct fc_json_view *record = NULL;
+    const struct fc_json_view *record = nullptr;
     struct fc_error error;
     fc_arena_clear(&map->arena);
     map->record = fc_json_map_sprintf(map, "%s", place);
     if (!ensure_graph(map))
-        return NULL;
+        return nullptr;
     enum fc_err err = fc_json_view_load(&map->arena, text, false, &record, &error);
     if (err == FC_E_NOMEM)
         map->err = err;
@@ -76,7 +76,7 @@ const struct fc_json_view *fc_json_map_load(struct fc_json_map *map, struct fc_s
         fc_json_map_report(map, "the record is skipped: it is not a JSON object");
     else
         return record;
-    return NULL;
+    return nullptr;
 }
 
 fc_rdf_id fc_json_map_node(struct fc_json_map *map, const char *iri)

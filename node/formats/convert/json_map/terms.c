@@ -46,7 +46,7 @@ static void report_value(const struct target *target, const char *text, const ch
  * "?". */
 static void add_iri(const struct target *target, const char *text)
 {
-    struct fc_buf absolute = {0}, iri = {0};
+    struct fc_buf absolute = {}, iri = {};
     const struct fc_span given = fc_span_str(text);
     const char *base = target->map->base;
     if (fc_iri_is_absolute(given))
@@ -100,7 +100,7 @@ static void add_typed(const struct target *target, enum fc_dcat_value kind, cons
 {
     if (!add_normalised(target, kind, text)) {
         report_value(target, text, problem);
-        add_literal(target, text, "", NULL);
+        add_literal(target, text, "", nullptr);
     }
 }
 
@@ -117,14 +117,14 @@ static void add_resource(const struct target *target, const char *text)
         add_iri(target, text);
         return;
     }
-    const struct target label = {target->map, fc_json_map_node(target->map, NULL), LABEL};
+    const struct target label = {target->map, fc_json_map_node(target->map, nullptr), LABEL};
     add_literal(&label, text, "", target->map->language);
     fc_json_map_link(target->map, target->subject, target->property, label.subject);
 }
 
 static void add_code(const struct target *target, enum fc_code_list list, const char *text)
 {
-    const struct fc_code *code = is_iri(text) ? NULL : fc_code_find(list, fc_span_str(text));
+    const struct fc_code *code = is_iri(text) ? nullptr : fc_code_find(list, fc_span_str(text));
     add_resource(target, code && code->iri ? code->iri : text);
 }
 
@@ -150,10 +150,10 @@ static void add_geometry(const struct target *target, const char *text)
 {
     struct fc_bbox box;
     if (text[0] == '{') {
-        add_literal(target, text, GEOSPARQL "geoJSONLiteral", NULL);
+        add_literal(target, text, GEOSPARQL "geoJSONLiteral", nullptr);
     } else {
         bool wkt = strchr(text, '(') && fc_bbox_parse(fc_span_str(text), &box);
-        add_literal(target, text, wkt ? GEOSPARQL "wktLiteral" : "", NULL);
+        add_literal(target, text, wkt ? GEOSPARQL "wktLiteral" : "", nullptr);
     }
 }
 
@@ -166,7 +166,7 @@ static void add_form(const struct target *target, enum fc_json_form form, const 
     case FC_JSON_AS_PLAIN:
     case FC_JSON_AS_NODE:
     case FC_JSON_AS_CUSTOM:
-        add_literal(target, text, "", NULL);
+        add_literal(target, text, "", nullptr);
         break;
     case FC_JSON_AS_IRI:
         add_iri(target, text);

@@ -18,7 +18,7 @@ struct fc_xml_used { /* a property that a subject has */
 
 static void *allocate(struct fc_xml_map *map, size_t bytes)
 {
-    void *memory = map->err == FC_OK ? fc_arena_alloc(&map->arena, bytes) : NULL;
+    void *memory = map->err == FC_OK ? fc_arena_alloc(&map->arena, bytes) : nullptr;
     if (!memory && map->err == FC_OK)
         map->err = fc_arena_error(&map->arena);
     return memory;
@@ -28,9 +28,9 @@ const char *fc_xml_sprintf(struct fc_xml_map *map, const char *format, ...)
 {
     va_list arguments;
     va_start(arguments, format);
-    int len = vsnprintf(NULL, 0, format, arguments);
+    int len = vsnprintf(nullptr, 0, format, arguments);
     va_end(arguments);
-    char *text = len > 0 ? allocate(map, (size_t)len + 1) : NULL;
+    char *text = len > 0 ? allocate(map, (size_t)len + 1) : nullptr;
     if (!text)
         return "";
     va_start(arguments, format);
@@ -79,14 +79,14 @@ static bool append_match(void *ctx, const struct fc_xml_node *node)
         selection->nodes = memcpy(larger, (const void *)selection->nodes, count * sizeof(void *));
     }
     selection->nodes[selection->count++] = node;
-    selection->nodes[selection->count] = NULL;
+    selection->nodes[selection->count] = nullptr;
     return true;
 }
 
 const struct fc_xml_node *const *fc_xml_select(struct fc_xml_map *map,
                                                const struct fc_xml_node *node, const char *path)
 {
-    static const struct fc_xml_node *none[] = {NULL};
+    static const struct fc_xml_node *none[] = {nullptr};
     struct selection selection = {map, none, 0};
     return fc_xml_each(node, path, append_match, &selection) ? selection.nodes : none;
 }
@@ -96,7 +96,7 @@ bool fc_xml_has_property(const struct fc_xml_subject *subject, const char *prope
     const struct fc_xml_used *used = subject->used;
     while (used && strcmp(used->property, property) != 0)
         used = used->next;
-    return used != NULL;
+    return used != nullptr;
 }
 
 /* Gets a term's id in the graph, adding the term if it is new. Returns false on failure. A term
@@ -146,7 +146,7 @@ static void add_statement(struct fc_xml_map *map, struct fc_xml_subject *subject
     if (map->err == FC_OK)
         map->err = fc_rdf_add_ids(map->rdf, subject->id, predicate, object);
     struct fc_xml_used *used =
-        fc_xml_has_property(subject, property) ? NULL : allocate(map, sizeof *used);
+        fc_xml_has_property(subject, property) ? nullptr : allocate(map, sizeof *used);
     if (used) {
         *used = (struct fc_xml_used){property, subject->used};
         subject->used = used;
@@ -183,7 +183,7 @@ void fc_xml_add_date(struct fc_xml_map *map, struct fc_xml_subject *subject, con
                      const char *text)
 {
     struct fc_date date;
-    const char *datatype = NULL;
+    const char *datatype = nullptr;
     /* A date in XML Schema's form is used as it is. Of the other ISO 8601 forms, a day is
      * rewritten, and a time gets no datatype. */
     if (fc_date_parse(fc_span_str(text), FC_DATE_XSD, &date)) {
@@ -192,7 +192,7 @@ void fc_xml_add_date(struct fc_xml_map *map, struct fc_xml_subject *subject, con
         if (date.precision == FC_DATE_DAY)
             text = fc_xml_sprintf(map, "%04u-%02u-%02u", date.year, date.month, date.day);
         static const char *const by_precision[] = {FC_XSD "gYear", FC_XSD "gYearMonth",
-                                                   FC_XSD "date", NULL};
+                                                   FC_XSD "date", nullptr};
         datatype = by_precision[date.precision];
     }
     fc_xml_add_typed(map, subject, property, text, datatype);
@@ -223,12 +223,12 @@ const char *fc_xml_file_format(const char *url)
     const struct fc_span part = fc_url_split(fc_span_str(url)).path;
     const char *path = (const char *)part.data;
     const size_t len = part.len;
-    const char *dot = len > 0 ? memrchr(path, '.', len) : NULL;
+    const char *dot = len > 0 ? memrchr(path, '.', len) : nullptr;
     if (!dot || memchr(dot, '/', (size_t)(path + len - dot)))
-        return NULL;
+        return nullptr;
     const struct fc_code *code =
         fc_code_find(FC_CODES_FORMAT, fc_span(dot + 1, (size_t)(path + len - dot - 1)));
-    return code && !strstr(code->code, "HTML") ? code->code : NULL;
+    return code && !strstr(code->code, "HTML") ? code->code : nullptr;
 }
 
 /* The mark must outlast the map, which serves only one record. So it is kept in the graph's table
@@ -300,7 +300,7 @@ void fc_xml_map_credit(struct fc_xml_map *map, struct fc_xml_subject *subject,
     const char *text = names[0] && names[1] ? names[0]->text : "";
     for (size_t i = 1; text[0] && names[i] && strlen(text) < CREDIT_BYTES_MAX; i++)
         text = fc_xml_sprintf(map, "%s; %s", text, names[i]->text);
-    fc_xml_add_text(map, subject, "http://schema.org/creditText", text, NULL);
+    fc_xml_add_text(map, subject, "http://schema.org/creditText", text, nullptr);
 }
 
 static void apply_rule(struct fc_xml_map *map, struct fc_xml_subject *subject,
@@ -329,7 +329,7 @@ static void apply_rule(struct fc_xml_map *map, struct fc_xml_subject *subject,
         break;
     case FC_XML_AGENT:
         inner.type = FC_FOAF "Agent";
-        fc_xml_add_text(map, &inner, FC_FOAF "name", text, NULL);
+        fc_xml_add_text(map, &inner, FC_FOAF "name", text, nullptr);
         break;
     case FC_XML_NODE:
         inner.type = rule->type;

@@ -65,7 +65,7 @@ struct fc_xml_rule {
 
 /* Rows, for example FC_XML_RULE("title", FC_DCT "title", FC_XML_TEXT, .once = true). */
 #define FC_XML_RULE(from, to, ...) {.path = (from), .property = (to), .form = __VA_ARGS__}
-#define FC_XML_END                 {.path = NULL}
+#define FC_XML_END                 {.path = nullptr}
 
 /* The state of one record's conversion. Set the first four members; the rest starts as zero. */
 struct fc_xml_map {

@@ -45,7 +45,7 @@ static const char *match_name(const char *name, const char *names)
         while (!ends_name[(uint8_t)*names]) /* skip the rest of this alternative */
             names++;
         if (*names != '|')
-            return found ? names : NULL;
+            return found ? names : nullptr;
         names++;
     }
 }
@@ -149,7 +149,7 @@ static bool stop_at_node(void *ctx, const struct fc_xml_node *node)
 
 const struct fc_xml_node *fc_xml_first(const struct fc_xml_node *node, const char *path)
 {
-    const struct fc_xml_node *first = NULL;
+    const struct fc_xml_node *first = nullptr;
     (void)fc_xml_each(node, path, stop_at_node, (void *)&first);
     return first;
 }

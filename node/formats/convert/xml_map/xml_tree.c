@@ -31,11 +31,11 @@ static struct fc_xml_node *new_node(struct reader *reader, const char *name, con
 {
     struct fc_xml_node *node = fc_arena_alloc(&reader->arena, sizeof *node);
     if (!node)
-        return NULL;
+        return nullptr;
     *node = (struct fc_xml_node){.parent = parent};
     node->name = copy_trimmed(reader, fc_span_str(fc_xml_local_name(name)));
     node->text = copy_trimmed(reader, fc_span_str(text));
-    return node->name && node->text ? node : NULL;
+    return node->name && node->text ? node : nullptr;
 }
 
 /* Reaching the arena's limit only skips the record; running out of memory is an error. */
@@ -49,7 +49,7 @@ static enum fc_err open_element(struct reader *reader, const char *name, const c
 {
     unsigned level = reader->depth - 1;
     struct fc_xml_node *node =
-        new_node(reader, name, "", level > 0 ? reader->open[level - 1].node : NULL);
+        new_node(reader, name, "", level > 0 ? reader->open[level - 1].node : nullptr);
     if (!node)
         return allocation_failed(reader);
     for (struct fc_xml_node **link = &node->attributes; attributes[0]; attributes += 2) {
@@ -69,7 +69,7 @@ static enum fc_err open_element(struct reader *reader, const char *name, const c
         reader->open[level - 1].last_child = node;
     }
     reader->open[level].node = node;
-    reader->open[level].last_child = NULL;
+    reader->open[level].last_child = nullptr;
     reader->open[level].text_at = reader->text.len;
     return FC_OK;
 }

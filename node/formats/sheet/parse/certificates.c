@@ -24,7 +24,7 @@ static const struct fc_code *scheme_of(struct fc_span text)
  * the value after it, or returns NULL if there is none. */
 static const char *after_keyword(const char *text, enum detail *detail)
 {
-    const char *rest = NULL;
+    const char *rest = nullptr;
     for (size_t len = 1; len < KEYWORD_BYTES && text[len - 1] && text[len]; len++) {
         const char *value = text + len + strspn(text + len, ": ");
         if (value == text + len || !*value)
@@ -58,7 +58,7 @@ static bool read_period(struct fc_sheet_model *model, const char *text,
                         struct certificate *certificate)
 {
     for (size_t len = 1; len < FC_LOCAL_BYTES && text[len - 1] && text[len]; len++) {
-        const char *at = text + len, *end = NULL;
+        const char *at = text + len, *end = nullptr;
         enum detail detail = UNTIL;
         if (strncmp(at, "–", strlen("–")) == 0)
             end = at + strlen("–");
@@ -89,8 +89,8 @@ static void read_detail(struct fc_sheet_model *model, const char *text,
     enum detail detail = FROM;
     const char *value = after_keyword(text, &detail);
     if (detail != AUDITOR && value && !strpbrk(value, "0123456789"))
-        value = NULL; /* not a date, as in "to be confirmed" */
-    const char *url = strchr(text, ' ') ? NULL : fc_sheet_parse_url(model, text);
+        value = nullptr; /* not a date, as in "to be confirmed" */
+    const char *url = strchr(text, ' ') ? nullptr : fc_sheet_parse_url(model, text);
     /* `detail` is still FROM if there was no keyword, so this accepts both "from A to B" and "A to
      * B". */
     if (detail == FROM && read_period(model, value ? value : text, certificate))
@@ -127,7 +127,7 @@ static size_t detail_length(struct fc_span text)
 
 static struct certificate read_details(struct fc_sheet_model *model, struct fc_span text)
 {
-    struct certificate certificate = {0};
+    struct certificate certificate = {};
     while (text.len > 0) {
         const size_t len = detail_length(text);
         read_detail(model, fc_sheet_copy_text(model, fc_ascii_strip(fc_span(text.data, len))),
@@ -152,7 +152,7 @@ static bool add_dates(const struct fc_sheet_item *item, const struct certificate
 {
     static const char *const predicates[DETAIL_COUNT] = {[FROM] = FC_SERVICE_SCHEMA "validFrom",
                                                          [UNTIL] = FC_SERVICE_SCHEMA "expires"};
-    const char *dates[DETAIL_COUNT] = {0};
+    const char *dates[DETAIL_COUNT] = {};
     for (size_t i = FROM; i <= UNTIL; i++) {
         if (!certificate->values[i])
             continue;
@@ -182,10 +182,10 @@ static void add_auditor_and_link(struct fc_sheet_model *model,
     if (certificate->values[DETAIL_URL])
         fc_sheet_add_statement(
             model, node, FC_SERVICE_SCHEMA "url",
-            fc_sheet_link_to(fc_sheet_node(model, certificate->values[DETAIL_URL], NULL)));
+            fc_sheet_link_to(fc_sheet_node(model, certificate->values[DETAIL_URL], nullptr)));
     if (!certificate->values[AUDITOR])
         return;
-    struct fc_sheet_node *auditor = fc_sheet_node(model, NULL, FC_SERVICE_SCHEMA "Organization");
+    struct fc_sheet_node *auditor = fc_sheet_node(model, nullptr, FC_SERVICE_SCHEMA "Organization");
     fc_sheet_add_text(model, auditor, FC_SERVICE_SCHEMA "name", certificate->values[AUDITOR]);
     fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "issuedBy", fc_sheet_link_to(auditor));
 }
@@ -196,12 +196,12 @@ static struct fc_span split_certificate(const struct fc_sheet_item *item,
                                         struct certificate *certificate)
 {
     struct fc_span text = fc_span_str(item->text), name = text, inside;
-    *certificate = (struct certificate){0};
+    *certificate = (struct certificate){};
     if (!scheme_of(text) && fc_sheet_split_brackets(text, &name, &inside))
         *certificate = read_details(&item->reading->model, inside);
     if (has_details(certificate) && name.len > 0)
         return name;
-    *certificate = (struct certificate){0};
+    *certificate = (struct certificate){};
     return text;
 }
 
@@ -215,7 +215,7 @@ static bool new_certificate(const struct fc_sheet_item *item, const char *name,
         strcmp(item->text, item->cell->text) == 0)
         certificate.values[DETAIL_URL] = fc_sheet_parse_url(model, item->cell->link);
 
-    struct fc_sheet_node *node = fc_sheet_node(model, NULL, FC_SERVICE_SCHEMA "Certification");
+    struct fc_sheet_node *node = fc_sheet_node(model, nullptr, FC_SERVICE_SCHEMA "Certification");
     fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "name", name);
     add_auditor_and_link(model, &certificate, node);
     *value = fc_sheet_link_to(node);
@@ -224,7 +224,7 @@ static bool new_certificate(const struct fc_sheet_item *item, const char *name,
 
 static bool is_scheme(struct fc_span text)
 {
-    return scheme_of(text) != NULL;
+    return scheme_of(text) != nullptr;
 }
 
 bool fc_sheet_parse_certificate(const struct fc_sheet_item *item, struct fc_sheet_statement *value,
@@ -256,7 +256,7 @@ bool fc_sheet_certificate_as_text(const struct fc_sheet_item *item,
     struct certificate certificate;
     const char *name = fc_sheet_copy_text(model, split_certificate(item, &certificate));
     if (certificate.unclear)
-        return new_certificate(item, item->text, (struct certificate){0}, value);
+        return new_certificate(item, item->text, (struct certificate){}, value);
     if (is_scheme(fc_span_str(name)))
         name = fc_sheet_mark_unclear(model, name);
     return new_certificate(item, name, certificate, value);

@@ -9,7 +9,7 @@ static void add_country(const struct fc_sheet_item *item, struct fc_sheet_node *
 {
     struct fc_sheet_model *model = &item->reading->model;
     if (item->field == FC_COL_PARENTS) {
-        struct fc_sheet_node *address = fc_sheet_node(model, NULL, FC_SERVICE_GX "Address");
+        struct fc_sheet_node *address = fc_sheet_node(model, nullptr, FC_SERVICE_GX "Address");
         fc_sheet_add_statement(model, node, FC_SERVICE_GX "legalAddress",
                                fc_sheet_link_to(address));
         node = address;
@@ -22,7 +22,7 @@ static struct fc_sheet_statement new_company(const struct fc_sheet_item *item, s
 {
     struct fc_sheet_model *model = &item->reading->model;
     struct fc_sheet_node *node =
-        fc_sheet_node(model, NULL, fc_sheet_fields[item->field].property.range);
+        fc_sheet_node(model, nullptr, fc_sheet_fields[item->field].property.range);
     fc_sheet_add_text(model, node, FC_SERVICE_GX "legalName", fc_sheet_copy_text(model, name));
     for (size_t i = 0; i < countries->count; i++)
         add_country(item, node, countries->codes[i]);
@@ -55,7 +55,7 @@ struct company {
 /* Adds a country that a name abbreviates, as in "Acme USA via Acme BV (NL)". */
 static void add_abbreviations(struct fc_sheet_countries *countries, struct fc_span name)
 {
-    static const char *const abbreviations[] = {"US", "USA", "UK", NULL};
+    static const char *const abbreviations[] = {"US", "USA", "UK", nullptr};
     struct fc_word_reader reader = fc_word_reader(name);
     struct fc_word word;
     while (fc_word_next(&reader, &word)) {
@@ -128,7 +128,7 @@ bool fc_sheet_is_same_company(const char *a, const char *b)
 
 bool fc_sheet_company_is_misread(const struct fc_sheet_statement *value, const char *shown)
 {
-    struct fc_sheet_countries stated = {0};
+    struct fc_sheet_countries stated = {};
     if (strcmp(fc_sheet_text_of(value), shown) == 0)
         return false; /* it is text already */
     const struct company company = read_company(shown);

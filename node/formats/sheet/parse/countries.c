@@ -5,19 +5,19 @@
 
 static bool is_country(struct fc_span text)
 {
-    return fc_sheet_find_country(text) != NULL;
+    return fc_sheet_find_country(text) != nullptr;
 }
 
 static bool is_site(struct fc_span text)
 {
-    return fc_sheet_read_site(text).country != NULL;
+    return fc_sheet_read_site(text).country != nullptr;
 }
 
 static struct fc_sheet_statement new_country(const struct fc_sheet_item *item, const char *text)
 {
     struct fc_sheet_model *model = &item->reading->model;
     const struct fc_sheet_field *field = &fc_sheet_fields[item->field];
-    struct fc_sheet_node *node = fc_sheet_node(model, NULL, field->property.range);
+    struct fc_sheet_node *node = fc_sheet_node(model, nullptr, field->property.range);
     fc_sheet_add_text(model, node, field->country, text);
     return fc_sheet_link_to(node);
 }
@@ -27,13 +27,13 @@ static struct fc_sheet_statement new_town(const struct fc_sheet_item *item,
                                           struct fc_sheet_site site)
 {
     struct fc_sheet_model *model = &item->reading->model;
-    struct fc_sheet_node *address = fc_sheet_node(model, NULL, FC_SERVICE_GX "Address");
+    struct fc_sheet_node *address = fc_sheet_node(model, nullptr, FC_SERVICE_GX "Address");
     fc_sheet_add_text(model, address, FC_SERVICE_GX "countryCode", site.country);
     fc_sheet_add_text(model, address, FC_SERVICE_TOWN, fc_sheet_copy_text(model, site.town));
     if (item->field != FC_COL_HOSTING)
         return fc_sheet_link_to(address);
     struct fc_sheet_node *resource =
-        fc_sheet_node(model, NULL, fc_sheet_fields[item->field].property.range);
+        fc_sheet_node(model, nullptr, fc_sheet_fields[item->field].property.range);
     fc_sheet_add_statement(model, resource, FC_SERVICE_GX "location", fc_sheet_link_to(address));
     return fc_sheet_link_to(resource);
 }

@@ -43,10 +43,10 @@ static struct fc_sheet_node *read_named_node(struct fc_sheet_reading *reading,
     struct fc_sheet_model *model = &reading->model;
     /* If the item is in the field's list of codes or themes, `listed_name` gets its English
      * name. */
-    const char *listed_name = NULL, *iri = fc_sheet_listed_iri(model, field, item, &listed_name);
+    const char *listed_name = nullptr, *iri = fc_sheet_listed_iri(model, field, item, &listed_name);
     if (!iri && !strchr(item, ' '))
         iri = fc_sheet_parse_url(model, item);
-    bool item_gave_iri = iri != NULL; /* through the list or as a URL */
+    bool item_gave_iri = iri != nullptr; /* through the list or as a URL */
     /* The cell's hyperlink counts only if this is the cell's only item. */
     if (!iri && cell->link[0] && strcmp(item, cell->text) == 0)
         iri = fc_sheet_parse_url(model, cell->link);
@@ -67,7 +67,7 @@ static struct fc_sheet_node *read_named_node(struct fc_sheet_reading *reading,
     bool is_bare_link = (iri && strcmp(iri, model->subject->iri) == 0) ||
                         (item_gave_iri && !listed_name && (is_agent || is_concept));
     struct fc_sheet_node *node =
-        fc_sheet_node(model, iri, is_bare_link ? NULL : field->property.range);
+        fc_sheet_node(model, iri, is_bare_link ? nullptr : field->property.range);
 
     /* A node whose IRI came from the item needs no label, unless it is a concept. All other nodes
      * are labelled with the listed name, or else with the item's text. */
@@ -102,11 +102,12 @@ bool fc_sheet_parse_item(struct fc_sheet_reading *reading, enum fc_sheet_field_i
         /* A URL that is the offer's own IRI gets no class, which would become a class of the
          * offer. */
         bool typed = text && strcmp(text, model->subject->iri) != 0;
-        *value = fc_sheet_link_to(fc_sheet_node(model, text, typed ? field->property.range : NULL));
-        return text != NULL;
+        *value =
+            fc_sheet_link_to(fc_sheet_node(model, text, typed ? field->property.range : nullptr));
+        return text != nullptr;
     }
     if (field->type == FC_VALUE_OFFER) {
-        *value = fc_sheet_link_to(fc_sheet_node(model, fc_sheet_key_of_id(reading, item), NULL));
+        *value = fc_sheet_link_to(fc_sheet_node(model, fc_sheet_key_of_id(reading, item), nullptr));
         return true;
     }
     if (field->type == FC_VALUE_DATE) {
@@ -124,5 +125,5 @@ bool fc_sheet_parse_item(struct fc_sheet_reading *reading, enum fc_sheet_field_i
         return false;
     }
     *value = fc_sheet_literal(text, datatype, "");
-    return text != NULL;
+    return text != nullptr;
 }

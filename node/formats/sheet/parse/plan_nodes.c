@@ -32,7 +32,7 @@ static void add_duration(struct fc_sheet_model *model, struct fc_sheet_node *nod
 static void add_quantity(struct fc_sheet_model *model, struct fc_sheet_node *node,
                          const char *predicate, const char *min, const char *max, const char *unit)
 {
-    struct fc_sheet_node *quantity = fc_sheet_node(model, NULL, SCHEMA "QuantitativeValue");
+    struct fc_sheet_node *quantity = fc_sheet_node(model, nullptr, SCHEMA "QuantitativeValue");
     add_typed(model, quantity, SCHEMA "minValue", min, FC_XSD "decimal");
     add_typed(model, quantity, SCHEMA "maxValue", max, FC_XSD "decimal");
     fc_sheet_add_text(model, quantity, SCHEMA "unitText", unit);
@@ -51,7 +51,7 @@ static void add_term(struct fc_sheet_model *model, struct fc_sheet_node *node, c
     const struct fc_span count = fc_span_take(&period, ' ');
     if (fc_span_ends(period, "s"))
         period.len--;
-    add_quantity(model, node, SCHEMA "eligibleDuration", fc_sheet_copy_text(model, count), NULL,
+    add_quantity(model, node, SCHEMA "eligibleDuration", fc_sheet_copy_text(model, count), nullptr,
                  fc_sheet_copy_text(model, period));
 }
 
@@ -77,7 +77,7 @@ struct fc_sheet_node *fc_sheet_charge_node(struct fc_sheet_model *model,
                                            const struct fc_sheet_charge *charge)
 {
     struct fc_sheet_node *node = fc_sheet_node(
-        model, NULL,
+        model, nullptr,
         charge->role == FC_SHEET_OPTIONAL ? SCHEMA "Offer" : SCHEMA "UnitPriceSpecification");
     add_charge(model, node, charge);
     return node;
@@ -86,7 +86,7 @@ struct fc_sheet_node *fc_sheet_charge_node(struct fc_sheet_model *model,
 struct fc_sheet_node *fc_sheet_plan_node(struct fc_sheet_model *model,
                                          const struct fc_sheet_plan *plan)
 {
-    struct fc_sheet_node *node = fc_sheet_node(model, NULL, SCHEMA "Offer");
+    struct fc_sheet_node *node = fc_sheet_node(model, nullptr, SCHEMA "Offer");
     fc_sheet_add_text(model, node, SCHEMA "name", plan->name);
     add_charge(model, node, &plan->charges[0]);
     fc_sheet_add_text(model, node, SCHEMA "priceCurrency", plan->currency);

@@ -12,7 +12,7 @@ enum {
 
 static const char *copy_or_null(struct fc_sheet_model *model, const char *text)
 {
-    return text[0] ? fc_sheet_copy_text(model, fc_span_str(text)) : NULL;
+    return text[0] ? fc_sheet_copy_text(model, fc_span_str(text)) : nullptr;
 }
 
 /* -- one charge -------------------------------------------------------------------------------- */
@@ -184,7 +184,7 @@ static bool add_price(struct parts *parts, struct fc_span text)
  * 1 year". */
 static bool split_any_order(struct fc_span text, struct parts *parts)
 {
-    *parts = (struct parts){0};
+    *parts = (struct parts){};
     while (text.len > 0) {
         const size_t len = part_length(text);
         const struct fc_span part = fc_ascii_strip(fc_span(text.data, len));
@@ -227,15 +227,15 @@ static struct fc_span add_charge(struct fc_sheet_model *model, struct fc_span te
         return text.len > 0 ? text : fc_span_str("+");
     struct fc_sheet_charge *charge = &plan->charges[plan->charge_count];
     struct parts parts;
-    const char *name = NULL;
+    const char *name = nullptr;
     if (plan->charge_count > 0)
         text = fc_span_str(fc_sheet_split_plan_name(model, fc_sheet_copy_text(model, text), &name));
-    *charge = (struct fc_sheet_charge){0};
+    *charge = (struct fc_sheet_charge){};
     if (!split_charge(model, text, charge, &parts))
         return text.len > 0 ? fc_sheet_price_remainder(text) : fc_span_str(":");
 
     charge->role = name ? fc_sheet_role_named(fc_span_str(name)) : FC_SHEET_DUE;
-    charge->name = charge->role == FC_SHEET_DUE ? name : NULL;
+    charge->name = charge->role == FC_SHEET_DUE ? name : nullptr;
     while (parts.count > 0) {
         const struct fc_span conditions = parts.conditions[--parts.count];
         const struct fc_span remainder = fc_sheet_split_conditions(model, conditions, plan, charge);
@@ -291,7 +291,7 @@ struct fc_span fc_sheet_split_plan(struct fc_sheet_model *model, const char *tex
  * price follows, or else the last one outside brackets. */
 static const char *find_colon(const char *text)
 {
-    const char *colon = NULL;
+    const char *colon = nullptr;
     bool is_in_brackets = false;
     size_t tries = 0;
     const char *last_bracket = strrchr(text, ')');
@@ -324,7 +324,7 @@ const char *fc_sheet_split_plan_name(struct fc_sheet_model *model, const char *t
 {
     const char *colon = find_colon(text);
     const struct fc_span before = fc_ascii_trim(fc_span(text, colon ? (size_t)(colon - text) : 0));
-    *name = NULL;
+    *name = nullptr;
     if (!colon || starts_with_charge(before))
         return text;
     if (before.len > 0)

@@ -18,14 +18,14 @@ static bool resolve(const struct fc_sheet_item *item, enum fc_sheet_field_id fie
     if (!*text || strcmp(*text, FC_SERVICE_ON_REQUEST) == 0)
         return true;
     *text = fc_sheet_parse_date_or_number(item->reading, item->cell, field, *text);
-    return *text != NULL;
+    return *text != nullptr;
 }
 
 static bool resolve_numbers(const struct fc_sheet_item *item, const char **low, const char **high)
 {
     if (!resolve(item, FC_COL_PRICE, low) || !resolve(item, FC_COL_PRICE, high))
         return false;
-    return !*low || !*high || strtod(*low, NULL) <= strtod(*high, NULL) ||
+    return !*low || !*high || strtod(*low, nullptr) <= strtod(*high, nullptr) ||
            refuse(item, "has a range that ends below its start",
                   "put the lower number first, or write a discount like + 5 EUR/month (discount)");
 }
@@ -84,7 +84,7 @@ static bool is_fee(const struct fc_sheet_charge *charge)
 /* Moves the first running charge to the front, or else the first that is due. */
 static bool choose_first_charge(const struct fc_sheet_item *item, struct fc_sheet_plan *plan)
 {
-    struct fc_sheet_charge *charges = plan->charges, *first = NULL;
+    struct fc_sheet_charge *charges = plan->charges, *first = nullptr;
     for (size_t i = 0; i < plan->charge_count; i++)
         if (is_due(&charges[i]) && (!first || (is_fee(first) && !is_fee(&charges[i]))))
             first = &charges[i];
@@ -94,7 +94,7 @@ static bool choose_first_charge(const struct fc_sheet_item *item, struct fc_shee
     const struct fc_sheet_charge chosen = *first;
     *first = charges[0];
     charges[0] = chosen;
-    charges[0].name = NULL;
+    charges[0].name = nullptr;
     return true;
 }
 

@@ -78,7 +78,7 @@ static struct fc_sheet_statement new_fee(struct fc_sheet_model *model,
                                          struct fc_sheet_conditions conditions)
 {
     struct fc_sheet_node *node =
-        fc_sheet_node(model, NULL, fc_sheet_fields[FC_COL_SETUP_FEE].property.range);
+        fc_sheet_node(model, nullptr, fc_sheet_fields[FC_COL_SETUP_FEE].property.range);
     fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "price", amount);
     fc_sheet_set_conditions(model, node, conditions);
     fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "unitText", FC_SERVICE_ONCE);
@@ -91,10 +91,10 @@ bool fc_sheet_parse_price(const struct fc_sheet_item *item, struct fc_sheet_stat
                           struct fc_span *remainder)
 {
     struct fc_sheet_model *model = &item->reading->model;
-    struct fc_sheet_price price = {0};
+    struct fc_sheet_price price = {};
     *remainder = remainder_of(item->text);
     if (remainder->len > 0 && item->field == FC_COL_PRICE) {
-        struct fc_sheet_plan plan = {0};
+        struct fc_sheet_plan plan = {};
         const struct fc_span unread = fc_sheet_split_plan(model, item->text, &plan);
         *remainder = unread.len > 0 ? unread : *remainder;
     }
@@ -109,7 +109,7 @@ bool fc_sheet_parse_price(const struct fc_sheet_item *item, struct fc_sheet_stat
             FC_XSD "decimal", "");
     }
     if (!value->text || item->field == FC_COL_PRICE)
-        return value->text != NULL;
+        return value->text != nullptr;
     if (price.unit[0] && !fc_sheet_is_once(price.unit)) {
         fc_sheet_report(item->reading, item->cell, "unclear_value", false,
                         "a set-up fee is due once, but \"%.60s\" has a unit: remove the unit, or "
@@ -127,7 +127,7 @@ bool fc_sheet_price_as_text(const struct fc_sheet_item *item, struct fc_sheet_st
 {
     *value = fc_sheet_literal(item->text, "", "");
     if (item->field == FC_COL_SETUP_FEE)
-        *value = new_fee(&item->reading->model, *value, (struct fc_sheet_conditions){0});
+        *value = new_fee(&item->reading->model, *value, (struct fc_sheet_conditions){});
     return true;
 }
 
@@ -135,7 +135,7 @@ bool fc_sheet_price_as_text(const struct fc_sheet_item *item, struct fc_sheet_st
 static struct fc_span read_name(struct fc_sheet_plan *plan)
 {
     const struct fc_span name = fc_span_str(plan->name);
-    const char *country = name.len > 3 ? fc_sheet_find_country(name) : NULL;
+    const char *country = name.len > 3 ? fc_sheet_find_country(name) : nullptr;
     if (plan->place_count == 0 && fc_sheet_names_place(name))
         plan->places[plan->place_count++] = country ? country : plan->name;
     return fc_sheet_role_is_due(fc_sheet_role_named(name)) ? fc_span_str("") : name;
@@ -157,7 +157,7 @@ bool fc_sheet_parse_plan(const struct fc_sheet_item *item, struct fc_sheet_state
 {
     struct fc_sheet_model *model = &item->reading->model;
     const struct fc_sheet_note *note = &item->cell->column->note;
-    struct fc_sheet_plan plan = {0};
+    struct fc_sheet_plan plan = {};
     const char *charges = fc_sheet_split_plan_name(model, item->text, &plan.name);
     *remainder = fc_sheet_split_plan(model, charges, &plan);
     if (!check_name(item, plan.name))
@@ -197,7 +197,7 @@ bool fc_sheet_parse_plan(const struct fc_sheet_item *item, struct fc_sheet_state
 bool fc_sheet_plan_as_text(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
 {
     struct fc_sheet_model *model = &item->reading->model;
-    struct fc_sheet_node *node = fc_sheet_node(model, NULL, FC_SERVICE_SCHEMA "Offer");
+    struct fc_sheet_node *node = fc_sheet_node(model, nullptr, FC_SERVICE_SCHEMA "Offer");
     const char *name, *charges = fc_sheet_split_plan_name(model, item->text, &name);
     if (!check_name(item, name))
         return false;

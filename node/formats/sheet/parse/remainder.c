@@ -57,7 +57,7 @@ static const struct reader {
                        "add one, as in 30 days or 50 EUR"},
     [FC_VALUE_LINK] = {fc_sheet_parse_link, literal_as_text, "is not a URL",
                        "write a link like https://example.org/terms"},
-    [FC_VALUE_RULE] = {fc_sheet_parse_rule, NULL, "is not a listed rule",
+    [FC_VALUE_RULE] = {fc_sheet_parse_rule, nullptr, "is not a listed rule",
                        "use rules such as \"no resale\", \"no commercial use\" or \"credit the "
                        "source\", and put others under \"Terms\""},
     [FC_VALUE_STATUS] =
@@ -70,7 +70,7 @@ static const struct reader {
 static void report_remainder(const struct fc_sheet_item *item, const struct reader *reader,
                              struct fc_span remainder)
 {
-    const bool is_kept = reader->as_text != NULL;
+    const bool is_kept = reader->as_text != nullptr;
     const char *outcome = is_kept ? ", and is kept as text" : "";
     if (remainder.len == strlen(item->text))
         fc_sheet_report(item->reading, item->cell, "unclear_value", is_kept, "\"%.80s\" %s%s: %s",
@@ -86,10 +86,10 @@ static void report_remainder(const struct fc_sheet_item *item, const struct read
 static bool read_with_remark(const struct fc_sheet_item *item, const struct reader *reader,
                              struct fc_sheet_statement *value)
 {
-    const bool is_kept = reader->as_text != NULL;
+    const bool is_kept = reader->as_text != nullptr;
     const char *outcome = is_kept ? "is kept as text" : "cannot be imported";
     struct fc_sheet_item whole = *item;
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     if (item->column_remark)
         fc_sheet_report(item->reading, item->cell, "unclear_value", is_kept,
                         "\"%.80s\" %s, because \"%.60s\" in the column's heading or format may "
@@ -116,7 +116,7 @@ static bool read_with_remark(const struct fc_sheet_item *item, const struct read
 bool fc_sheet_read_value(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
 {
     const struct reader *reader = &readers[fc_sheet_fields[item->field].type];
-    struct fc_span remainder = {0};
+    struct fc_span remainder = {};
     if (item->column_remark || item->remark)
         return read_with_remark(item, reader, value);
     if (!fc_sheet_makes_promise(item->field) || !reader->parse)

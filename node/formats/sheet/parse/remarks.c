@@ -26,7 +26,7 @@ struct lister {
 static const char *format_remark(struct fc_sheet_reading *reading, enum fc_sheet_field_id field,
                                  const struct fc_sheet_cell *cell)
 {
-    static const char *const symbols[] = {"kr", "kr.", "Fr", "Fr.", "¥", "￥", NULL};
+    static const char *const symbols[] = {"kr", "kr.", "Fr", "Fr.", "¥", "￥", nullptr};
     const struct fc_span shown = fc_ascii_trim(fc_span_str(fc_sheet_format_unit_of(cell)));
     if (fc_sheet_fields[field].type != FC_VALUE_PRICE || fc_ascii_is_one_of(shown, symbols))
         return "";
@@ -44,7 +44,7 @@ const char *fc_sheet_column_remark(struct fc_sheet_reading *reading, enum fc_she
      */
     double number;
     if (fc_sheet_fields[field].type == FC_VALUE_NOTE && cell->column->meaning.note[0] &&
-        fc_local_parse_number(cell->text, &number, NULL))
+        fc_local_parse_number(cell->text, &number, nullptr))
         return "";
     const char *remark = cell->column->note.remark;
     return remark[0] ? remark : format_remark(reading, field, cell);
@@ -59,15 +59,15 @@ static bool has_qualified_items(enum fc_sheet_field_id field)
 
 static bool is_known(const struct fc_sheet_item *item, const char *text)
 {
-    const char *name = NULL;
+    const char *name = nullptr;
     if (item->field == FC_COL_PLANS)
         return strchr(text, ':') || fc_sheet_price_remainder(fc_span_str(text)).len < strlen(text);
     if (fc_sheet_from_first_sign(fc_span_str(text)).len == strlen(text))
         return false;
     if (item->field == FC_COL_CATEGORY)
         return fc_sheet_listed_iri(&item->reading->model, &fc_sheet_fields[item->field], text,
-                                   &name) != NULL ||
-               name != NULL;
+                                   &name) != nullptr ||
+               name != nullptr;
     return fc_sheet_is_known_item(fc_sheet_fields[item->field].type, fc_span_str(text));
 }
 
@@ -84,9 +84,9 @@ static void qualify_line(const struct lister *lister, const struct fc_sheet_item
 static void continue_line(const struct lister *lister, const char *brackets)
 {
     struct fc_sheet_item *last = lister->last;
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     if (strlen(last->text) > CONTINUED_BYTES) {
-        qualify_line(lister, NULL, brackets);
+        qualify_line(lister, nullptr, brackets);
         return;
     }
     fc_buf_format(&text, "%s %s", last->text, brackets);
@@ -131,7 +131,7 @@ static bool take_remark(struct lister *lister, const struct fc_sheet_item *item,
         fc_sheet_fields[item->field].type == FC_VALUE_COMPANY || is_known(item, item->text) ||
         !is_known(last, last->text))
         return false;
-    qualify_line(lister, NULL, item->text);
+    qualify_line(lister, nullptr, item->text);
     return true;
 }
 
@@ -171,7 +171,7 @@ static void list_cell(struct lister *lister, struct fc_sheet_item blank)
         const char separator =
             (char)(items.at > blank.cell->text && *items.at ? items.at[-1] : ';');
         blank.text = fc_sheet_next_item(model, &items);
-        struct fc_sheet_item *item = blank.text ? fc_sheet_alloc(model, sizeof *item) : NULL;
+        struct fc_sheet_item *item = blank.text ? fc_sheet_alloc(model, sizeof *item) : nullptr;
         if (!item)
             return;
         *item = blank;
@@ -187,16 +187,16 @@ const struct fc_sheet_item *fc_sheet_list_items(struct fc_sheet_reading *reading
                                                 enum fc_sheet_field_id field,
                                                 const struct fc_sheet_cell *cells)
 {
-    struct lister lister = {0};
+    struct lister lister = {};
     for (const struct fc_sheet_cell *cell = cells; cell; cell = cell->next) {
         const char *remark = fc_sheet_column_remark(reading, field, cell);
         list_cell(&lister, (struct fc_sheet_item){.reading = reading,
                                                   .field = field,
                                                   .cell = cell,
-                                                  .column_remark = remark[0] ? remark : NULL});
+                                                  .column_remark = remark[0] ? remark : nullptr});
     }
     /* A label that nothing follows is about the line before it, or else is an item. */
     if (lister.is_label_unused && lister.last)
-        qualify_line(&lister, NULL, lister.label->text);
+        qualify_line(&lister, nullptr, lister.label->text);
     return lister.is_label_unused && !lister.last ? lister.label : lister.first;
 }

@@ -31,8 +31,8 @@ bool fc_sheet_parse_category(const struct fc_sheet_item *item, struct fc_sheet_s
 bool fc_sheet_category_as_text(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
 {
     struct fc_sheet_model *model = &item->reading->model;
-    const bool looks_listed = fc_code_find(FC_CODES_CATEGORY, fc_span_str(item->text)) != NULL;
-    *value = fc_sheet_link_to(fc_sheet_node(model, NULL, NULL));
+    const bool looks_listed = fc_code_find(FC_CODES_CATEGORY, fc_span_str(item->text)) != nullptr;
+    *value = fc_sheet_link_to(fc_sheet_node(model, nullptr, nullptr));
     fc_sheet_add_text(model, value->node, "http://www.w3.org/2000/01/rdf-schema#label",
                       looks_listed ? fc_sheet_mark_unclear(model, item->text) : item->text);
     return true;
@@ -40,7 +40,7 @@ bool fc_sheet_category_as_text(const struct fc_sheet_item *item, struct fc_sheet
 
 static const char *odrl_iri(struct fc_sheet_model *model, const char *name)
 {
-    struct fc_buf iri = {0};
+    struct fc_buf iri = {};
     fc_buf_format(&iri, FC_SERVICE_ODRL "%s", name);
     return fc_sheet_adopt_buf(model, &iri);
 }
@@ -56,12 +56,12 @@ bool fc_sheet_parse_rule(const struct fc_sheet_item *item, struct fc_sheet_state
         *remainder = fc_span_str(item->text);
         return true;
     }
-    struct fc_sheet_node *rule_node = fc_sheet_node(model, NULL, NULL);
+    struct fc_sheet_node *rule_node = fc_sheet_node(model, nullptr, nullptr);
     fc_sheet_add_statement(
         model, rule_node, FC_SERVICE_ODRL "action",
-        fc_sheet_link_to(fc_sheet_node(model, odrl_iri(model, rule->action), NULL)));
-    *value =
-        fc_sheet_link_to(fc_sheet_node(model, NULL, fc_sheet_fields[item->field].property.range));
+        fc_sheet_link_to(fc_sheet_node(model, odrl_iri(model, rule->action), nullptr)));
+    *value = fc_sheet_link_to(
+        fc_sheet_node(model, nullptr, fc_sheet_fields[item->field].property.range));
     fc_sheet_add_statement(model, value->node, odrl_iri(model, rule->kind),
                            fc_sheet_link_to(rule_node));
     return true;
@@ -75,7 +75,7 @@ bool fc_sheet_parse_link(const struct fc_sheet_item *item, struct fc_sheet_state
     if (!url && item->cell->link[0])
         url = fc_sheet_parse_url(model, item->cell->link);
     if (url)
-        *value = fc_sheet_link_to(fc_sheet_node(model, url, NULL));
+        *value = fc_sheet_link_to(fc_sheet_node(model, url, nullptr));
     else
         *remainder = fc_span_str(item->text);
     return true;
@@ -87,10 +87,10 @@ bool fc_sheet_parse_note(const struct fc_sheet_item *item, struct fc_sheet_state
                          struct fc_span *remainder)
 {
     const char *unit = item->cell->column->meaning.note;
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     double number;
     *value = fc_sheet_literal(item->text, "", "");
-    if (!fc_local_parse_number(item->text, &number, NULL) || number == 0)
+    if (!fc_local_parse_number(item->text, &number, nullptr) || number == 0)
         return true;
     if (!unit[0]) {
         *remainder = fc_span_str(item->text);

@@ -91,12 +91,12 @@ struct fc_sheet_statement *fc_column_plans_find_rate(struct fc_sheet_model *mode
             has_unit(&plan.charges[0], unit))
             return each;
     }
-    return NULL;
+    return nullptr;
 }
 
 static double amount_of(const struct fc_sheet_statement *link)
 {
-    return strtod(fc_sheet_amount_of(link->node), NULL);
+    return strtod(fc_sheet_amount_of(link->node), nullptr);
 }
 
 /* An empty cell removes a monthly plan only if that caps an hourly one. In an export it removes
@@ -105,12 +105,12 @@ struct fc_sheet_statement *fc_column_plans_find_cap(struct fc_sheet_reading *rea
 {
     const struct fc_sheet_joined_price *joined = &reading->joined;
     struct fc_sheet_note heading = {.unit = "month"};
-    struct fc_sheet_statement *best = NULL;
+    struct fc_sheet_statement *best = nullptr;
     if (!joined->has_separate_cap || fc_sheet_has_column(reading, FC_COL_PLANS))
-        return NULL;
+        return nullptr;
     if (!joined->cap && (fc_sheet_cells_of(reading, &reading->merged, FC_COL_TOKEN) ||
                          !fc_column_plans_find_rate(&reading->model, "hour")))
-        return NULL;
+        return nullptr;
     memcpy(heading.currency, joined->cap_currency, sizeof heading.currency);
     for (struct fc_sheet_statement *each = fc_sheet_first_link(reading->model.subject, PLANS); each;
          each = next_plan(each))

@@ -9,9 +9,9 @@ enum fc_err fc_sheet_differences_json(struct fc_json *json, const char *key,
                                       const struct fc_span versions[2],
                                       const struct fc_sheet_locale *locale)
 {
-    struct fc_sheet_model models[2] = {0};
+    struct fc_sheet_model models[2] = {};
     const struct fc_sheet_text *texts[2];
-    struct fc_sheet_digest digests[2] = {0}, seen = {0};
+    struct fc_sheet_digest digests[2] = {}, seen = {};
     char heading[FC_HEADING_BYTES];
     for (size_t i = 0; i < 2; i++) {
         fc_sheet_model_load(&models[i], key, &versions[i]);
@@ -38,7 +38,7 @@ enum fc_err fc_sheet_differences_json(struct fc_json *json, const char *key,
                 continue;
             fc_heading_write(cell->field, fc_heading_language(locale->language), cell->language,
                              heading);
-            fc_json_object(json, NULL);
+            fc_json_object(json, nullptr);
             fc_json_text(json, "heading", heading);
             fc_json_text(json, "before", before);
             fc_json_text(json, "after", after);

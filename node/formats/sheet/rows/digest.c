@@ -70,7 +70,7 @@ static uint32_t hash_cell(struct fc_sheet_model *model, enum fc_sheet_field_id f
     for (const char *item = fc_sheet_next_item(model, &items); item;
          item = fc_sheet_next_item(model, &items)) {
         if (translate)
-            item = fc_sheet_normalise_item(field, NULL, fc_sheet_from_local(model, field, item),
+            item = fc_sheet_normalise_item(field, nullptr, fc_sheet_from_local(model, field, item),
                                            normal);
         else
             item = fc_sheet_normalise_item(field, column, item, normal);
@@ -84,7 +84,7 @@ void fc_sheet_digest_entry(struct fc_sheet_model *model, const struct fc_sheet_t
 {
     uint32_t file_hash = 0;
     for (; cell; cell = cell->next) {
-        const uint32_t hash = hash_cell(model, cell->field, NULL, cell->text, false);
+        const uint32_t hash = hash_cell(model, cell->field, nullptr, cell->text, false);
         fc_sheet_digest_add(digest, fc_sheet_column_number(cell->field, cell->language), hash);
         if (fc_sheet_is_file_field(cell->field) || cell->field == FC_COL_LICENCE)
             file_hash += hash;
@@ -126,7 +126,7 @@ static void add_unedited_price(struct fc_sheet_reading *reading,
 {
     const struct fc_sheet_text *cells = fc_joined_price_other_form(reading);
     for (const struct fc_sheet_text *cell = cells; cell; cell = cell->next) {
-        const uint32_t hash = hash_cell(&reading->model, cell->field, NULL, cell->text, false);
+        const uint32_t hash = hash_cell(&reading->model, cell->field, nullptr, cell->text, false);
         if ((hash & FC_SHEET_HASH_MASK) != hash_of(exported, (uint16_t)cell->field))
             return;
     }
@@ -165,7 +165,7 @@ void fc_sheet_digest_rows(struct fc_sheet_reading *reading, const struct fc_shee
 const char *fc_sheet_column_text(struct fc_sheet_model *model, const struct fc_sheet_locale *locale,
                                  const struct fc_sheet_text *cell, uint16_t column)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     for (; cell && text.len <= FC_SHEET_SHOWN_BYTES; cell = cell->next) {
         const bool is_selected =
             column == FC_SHEET_FILES_COLUMN

@@ -19,8 +19,7 @@ enum {
     FC_SHEET_FILES_COLUMN = FC_COL_ID,
 };
 
-_Static_assert((int)FC_COLS <= (int)FC_SHEET_FIELD_NUMBERS,
-               "a token has no number for every field");
+static_assert((int)FC_COLS <= (int)FC_SHEET_FIELD_NUMBERS, "a token has no number for every field");
 
 /* A zeroed digest is empty. */
 struct fc_sheet_digest {

@@ -197,7 +197,7 @@ static bool patch_shared_licence(struct fc_sheet_reading *reading, const struct 
                                  int slot)
 {
     struct fc_sheet_model *model = &reading->model;
-    const struct fc_sheet_cell *agreed = NULL;
+    const struct fc_sheet_cell *agreed = nullptr;
     bool has_inheriting_row = false;
     if (!has_licence(model, model->subject))
         return false;
@@ -223,8 +223,8 @@ static void patch_licences(struct fc_sheet_reading *reading, const struct files 
     struct fc_sheet_model *model = &reading->model;
     /* The first licence in any of the offer's rows is the default for rows that have none. */
     struct fc_sheet_cell *licence_cells = reading->merged.cells[slot];
-    struct fc_sheet_cell default_cell = licence_cells ? *licence_cells : (struct fc_sheet_cell){0};
-    default_cell.next = NULL;
+    struct fc_sheet_cell default_cell = licence_cells ? *licence_cells : (struct fc_sheet_cell){};
+    default_cell.next = nullptr;
 
     /* If no row describes a file, the licence is the offer's. But an empty cell does not remove it
      * when the files have just been removed. */
@@ -277,7 +277,7 @@ static void patch_listed_files(struct fc_sheet_reading *reading, struct files fi
     for (struct file *file = files.rows; file < files.rows + files.row_count; file++) {
         file->is_new = !file->matched;
         if (file->is_new) {
-            file->node = fc_sheet_node(model, NULL, fc_sheet_distribution.range);
+            file->node = fc_sheet_node(model, nullptr, fc_sheet_distribution.range);
             fc_sheet_add_statement(model, model->subject, predicate, fc_sheet_link_to(file->node));
         }
         patch_file(reading, file);
@@ -309,7 +309,7 @@ static void patch_dataset_with_parts(struct fc_sheet_reading *reading, struct fi
 
 void fc_sheet_patch_files(struct fc_sheet_reading *reading)
 {
-    struct files files = {0};
+    struct files files = {};
     if (!list_files(reading, &files))
         return;
     if (reading->model.has_parts)

@@ -39,7 +39,7 @@ static struct fc_sheet_statement *find_closest(struct fc_sheet_reading *reading,
                                                const struct fc_sheet_property *via,
                                                const struct fc_sheet_statement *preferred)
 {
-    struct fc_sheet_statement *best = NULL;
+    struct fc_sheet_statement *best = nullptr;
     size_t best_count = 0;
     for (struct fc_sheet_statement *each = fc_sheet_first_link(reading->model.subject, via); each;
          each = fc_sheet_find_link(each->next, each->predicate)) {
@@ -57,7 +57,7 @@ static struct fc_sheet_statement *find_closest(struct fc_sheet_reading *reading,
 struct fc_sheet_statement *fc_sheet_edited_node(struct fc_sheet_reading *reading,
                                                 const struct fc_sheet_property *via)
 {
-    return find_closest(reading, via, NULL);
+    return find_closest(reading, via, nullptr);
 }
 
 /* Whether the row replaces all the plans that it could mean, so that a wrong choice loses none. */
@@ -75,7 +75,7 @@ static struct fc_sheet_statement *break_tie(struct fc_sheet_reading *reading,
 {
     const size_t equal_cells = count_equal_cells(reading, PLANS, closest->node);
     const bool needs_unnamed = !fc_sheet_label(closest->node);
-    struct fc_sheet_statement *suited = NULL;
+    struct fc_sheet_statement *suited = nullptr;
     size_t tied_count = 0, suited_count = 0;
     for (struct fc_sheet_statement *each = fc_sheet_first_link(reading->model.subject, PLANS); each;
          each = fc_sheet_find_link(each->next, each->predicate)) {
@@ -90,7 +90,7 @@ static struct fc_sheet_statement *break_tie(struct fc_sheet_reading *reading,
     }
     if (tied_count == 1)
         return closest;
-    return suited_count == 1 ? suited : NULL;
+    return suited_count == 1 ? suited : nullptr;
 }
 
 struct fc_sheet_statement *fc_sheet_edited_plan(struct fc_sheet_reading *reading,
@@ -100,7 +100,7 @@ struct fc_sheet_statement *fc_sheet_edited_plan(struct fc_sheet_reading *reading
     if (reading->joined.is_hourly)
         return fc_column_plans_find_rate(&reading->model, "hour");
     if (reading->is_legacy_export)
-        return find_closest(reading, PLANS, NULL);
+        return find_closest(reading, PLANS, nullptr);
     struct fc_sheet_statement *main_plan = fc_sheet_main_plan(reading->model.subject);
     struct fc_sheet_statement *closest = find_closest(reading, PLANS, main_plan);
     if (!closest || states_all_plans(reading))

@@ -113,7 +113,7 @@ static void buffer_rendered_cell(struct fc_sheet_export *export, const struct fc
 static void buffer_field(struct fc_sheet_export *export, enum fc_sheet_field_id field,
                          const char *text)
 {
-    buffer_rendered_cell(export, &(struct fc_sheet_text){NULL, field, "", text, 0});
+    buffer_rendered_cell(export, &(struct fc_sheet_text){nullptr, field, "", text, 0});
 }
 
 /* In XLSX, buffers the entry's price in parts. Returns a bit for each field whose rendered cell is
@@ -222,7 +222,7 @@ static int compare_slots(const void *a, const void *b, void *slots)
  * - the fields that buyers of services filter by, if there are entries but none is a service. */
 static size_t choose_columns(struct fc_sheet_export *export, uint16_t order[FC_SHEET_SLOTS_MAX])
 {
-    bool tagged[FC_COLS] = {0};
+    bool tagged[FC_COLS] = {};
     size_t count = 0;
     /* Go backwards, so that the slots with a language (those from FIXED_SLOTS on) have set `tagged`
      * before their field's untagged slot is reached. */
@@ -276,7 +276,7 @@ static enum fc_err write_headings(const struct fc_sheet_export *export, const ui
 static enum fc_err write_entry(struct fc_sheet_export *export, const uint8_t *at,
                                const uint16_t *order, size_t count, struct fc_table_writer *writer)
 {
-    const char *by_slot[FC_SHEET_SLOTS_MAX] = {0}, *cells[FC_SHEET_SLOTS_MAX];
+    const char *by_slot[FC_SHEET_SLOTS_MAX] = {}, *cells[FC_SHEET_SLOTS_MAX];
     for (;;) {
         uint16_t slot;
         memcpy(&slot, at, sizeof slot);
@@ -302,7 +302,7 @@ static enum fc_err write_entry(struct fc_sheet_export *export, const uint8_t *at
         for (size_t i = 0; i < count; i++) {
             cells[i] = by_slot[order[i]];
             if (order[i] != FC_COL_ID && order[i] != FC_COL_TOKEN)
-                by_slot[order[i]] = NULL;
+                by_slot[order[i]] = nullptr;
         }
         fc_table_writer_row(writer, cells, count);
     }
@@ -312,7 +312,7 @@ static enum fc_err write_entry(struct fc_sheet_export *export, const uint8_t *at
 enum fc_err fc_sheet_export_write(struct fc_sheet_export *export, const char *language,
                                   struct fc_buf *out)
 {
-    struct fc_table_writer writer = {0};
+    struct fc_table_writer writer = {};
     uint16_t order[FC_SHEET_SLOTS_MAX];
     int language_index = fc_heading_language(language ? language : "en");
     if (language_index < 0)
@@ -323,8 +323,8 @@ enum fc_err fc_sheet_export_write(struct fc_sheet_export *export, const char *la
             fc_local_has_decimal_comma(fc_heading_language_tag(language_index)) ? ';' : ',';
 
     for (unsigned i = 0; export->entry_count == 0 && i < FC_ATTRIBUTES; i++)
-        buffer_rendered_cell(
-            export, &(struct fc_sheet_text){NULL, FC_COL_ATTRIBUTE, fc_attributes[i].name, "", 0});
+        buffer_rendered_cell(export, &(struct fc_sheet_text){nullptr, FC_COL_ATTRIBUTE,
+                                                             fc_attributes[i].name, "", 0});
     size_t count = choose_columns(export, order);
     if (write_headings(export, order, count, language_index, &writer) != FC_OK)
         return FC_E_NOMEM;
@@ -363,13 +363,13 @@ void fc_sheet_columns_json(struct fc_json *json, const struct fc_sheet_locale *l
                                                   ? &fc_sheet_distribution
                                                   : field->via;
         if (fc_sheet_is_buyers_field(id))
-            via = NULL;
-        fc_json_object(json, NULL);
+            via = nullptr;
+        fc_json_object(json, nullptr);
         fc_json_text(json, "heading", fc_heading_write(id, language, "", heading));
         fc_json_text(json, "property", field->property.iri);
         fc_json_text(json, "aliases", field->property.aliases);
-        fc_json_text(json, "via", via ? via->iri : NULL);
-        fc_json_text(json, "class", via ? via->range : NULL);
+        fc_json_text(json, "via", via ? via->iri : nullptr);
+        fc_json_text(json, "class", via ? via->range : nullptr);
         fc_json_end(json);
     }
     fc_json_end(json);

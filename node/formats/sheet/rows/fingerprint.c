@@ -5,7 +5,7 @@
 
 static void add_text(struct fc_hasher *hasher, const char *text)
 {
-    const uint8_t is_given = text != NULL;
+    const uint8_t is_given = text != nullptr;
     fc_hasher_add(hasher, fc_span(&is_given, 1));
     if (text)
         fc_hasher_add(hasher, fc_span(text, strlen(text) + 1));
@@ -69,8 +69,8 @@ static bool add_row(struct fc_hasher *hasher, struct fc_sheet_reading *reading, 
             return false;
         fc_hasher_add(hasher, fc_span(place, sizeof place));
         add_text(hasher, fc_workbook_text(book, cell->text));
-        add_text(hasher, cell->link ? fc_workbook_text(book, cell->link) : NULL);
-        add_text(hasher, cell->has_unit ? fc_cell_unit(book, cell) : NULL);
+        add_text(hasher, cell->link ? fc_workbook_text(book, cell->link) : nullptr);
+        add_text(hasher, cell->has_unit ? fc_cell_unit(book, cell) : nullptr);
     }
     return true;
 }

@@ -8,7 +8,7 @@ static struct fc_sheet_cell *filled_cell(const struct fc_sheet_reading *reading,
                                          enum fc_sheet_field_id field)
 {
     struct fc_sheet_cell *cell = fc_sheet_cells_of(reading, &reading->merged, field);
-    return cell && !fc_local_is_placeholder(cell->text) ? cell : NULL;
+    return cell && !fc_local_is_placeholder(cell->text) ? cell : nullptr;
 }
 
 /* Returns a cell's text in the form of an English export, or "". */
@@ -33,7 +33,7 @@ static const char *with_tax(struct fc_sheet_model *model, const char *text, enum
 static const char *plan_text(struct fc_sheet_model *model, const char *amount, const char *currency,
                              const char *unit, enum fc_sheet_tax tax)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     fc_buf_format(&text, "%s%s%s/%s", amount, currency[0] ? " " : "", currency, unit);
     return with_tax(model, fc_sheet_adopt_buf(model, &text), tax);
 }
@@ -42,7 +42,7 @@ static const char *plan_text(struct fc_sheet_model *model, const char *amount, c
  * asks for "Other plans". */
 static bool has_column_for(struct fc_sheet_reading *reading, enum fc_price_part part)
 {
-    const struct fc_sheet_layout *previous = NULL;
+    const struct fc_sheet_layout *previous = nullptr;
     for (size_t row = 0; row < reading->row_count; row++) {
         const struct fc_sheet_layout *layout =
             fc_sheet_layout_of(reading, reading->rows[row].index);
@@ -178,7 +178,7 @@ static void order_plans(struct fc_sheet_reading *reading, struct fc_sheet_cell *
 static void join_cap(struct fc_sheet_reading *reading, struct fc_sheet_cell *cap, bool is_only_plan,
                      enum fc_sheet_tax tax)
 {
-    struct fc_sheet_price parts = {0};
+    struct fc_sheet_price parts = {};
     if (!fc_sheet_split_price(fc_span_str(cap->text), &parts) || parts.unit[0] ||
         parts.conditions.is_lowest)
         return;
@@ -293,7 +293,7 @@ static void keep_term_and_cap(struct fc_sheet_reading *reading,
     bool lists_unnamed_plan = false;
     if (exported->min_term[0] && !fc_sheet_has_column(reading, FC_COL_MIN_TERM) &&
         !price->column->note.min_term[0]) {
-        struct fc_buf text = {0};
+        struct fc_buf text = {};
         fc_buf_format(&text, "%s (minimum term %s)", price->text, exported->min_term);
         price->text = fc_sheet_adopt_buf(&reading->model, &text);
     }
@@ -337,7 +337,7 @@ static bool read_charge(struct fc_sheet_reading *reading, const struct fc_sheet_
     if (!fc_sheet_split_price(fc_span_str(cell->text), &price) || price.unit[0] ||
         price.currency[0])
         return false;
-    const struct fc_sheet_column *column = cell->kind == FC_CELL_NUMBER ? NULL : cell->column;
+    const struct fc_sheet_column *column = cell->kind == FC_CELL_NUMBER ? nullptr : cell->column;
     const char *normal = fc_sheet_normalise_item(FC_COL_PRICE, column, price.amount, amount);
     out->amount = fc_sheet_copy_text(&reading->model, fc_span_str(normal));
     out->conditions = price.conditions;
@@ -349,7 +349,7 @@ const struct fc_sheet_text *fc_joined_price_other_form(struct fc_sheet_reading *
     struct fc_sheet_model *model = &reading->model;
     const struct fc_sheet_cell *price = filled_cell(reading, FC_COL_PRICE);
     const struct fc_sheet_cell *fee = filled_cell(reading, FC_COL_SETUP_FEE);
-    const struct fc_sheet_text *cells = NULL;
+    const struct fc_sheet_text *cells = nullptr;
     struct fc_sheet_plan plan = {
         .currency = text_of(reading, FC_COL_CURRENCY),
         .min_term = text_of(reading, FC_COL_MIN_TERM),
@@ -359,7 +359,7 @@ const struct fc_sheet_text *fc_joined_price_other_form(struct fc_sheet_reading *
         return reading->joined.swapped;
     if (!price || !read_charge(reading, price, &plan.charges[0]) ||
         (fee && !read_charge(reading, fee, &plan.charges[1])))
-        return NULL;
+        return nullptr;
 
     add_text(model, &cells, FC_COL_PRICE, fc_sheet_format_plan(model, &plan, false));
     add_text(model, &cells, FC_COL_CURRENCY, "");

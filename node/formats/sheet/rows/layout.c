@@ -27,7 +27,7 @@ static bool find_heading(const char *text, bool has_sizes, struct fc_heading *he
 static size_t count_fields(const struct fc_workbook *book, size_t row, const char **language)
 {
     const struct fc_cell *cells = book->cells + book->rows[row].first;
-    size_t votes[FC_HEADING_LANGUAGES] = {0}, best = 0;
+    size_t votes[FC_HEADING_LANGUAGES] = {}, best = 0;
     const bool has_sizes = fc_machine_headings_in_row(book, row);
     uint64_t fields = 0;
     for (size_t i = 0; i < book->rows[row].count; i++) {
@@ -138,7 +138,7 @@ static bool is_other_plan(const struct fc_sheet_column *a, const struct fc_sheet
  * their cells is reported later as a conflict. */
 static void drop_duplicates(struct fc_sheet_reading *reading, struct fc_sheet_layout *layout)
 {
-    const struct fc_sheet_column *chosen[FC_SHEET_SLOTS_MAX] = {0};
+    const struct fc_sheet_column *chosen[FC_SHEET_SLOTS_MAX] = {};
     struct fc_sheet_column *end = layout->columns + layout->column_count;
     for (const struct fc_sheet_column *column = layout->columns; column < end; column++) {
         if (!column->is_imported)
@@ -149,7 +149,7 @@ static void drop_duplicates(struct fc_sheet_reading *reading, struct fc_sheet_la
     }
 
     for (struct fc_sheet_column *column = layout->columns; column < end; column++) {
-        const struct fc_sheet_column *other = column->is_imported ? chosen[column->slot] : NULL;
+        const struct fc_sheet_column *other = column->is_imported ? chosen[column->slot] : nullptr;
         if (!other || fc_sheet_fields[column->meaning.field].list ||
             strcmp(other->heading, column->heading) == 0 || is_other_plan(column, other))
             continue;
@@ -365,7 +365,7 @@ static void choose_conventions(struct fc_sheet_reading *reading, struct fc_sheet
     const struct fc_workbook *book = &reading->book;
     /* Each element is a set of conventions: element 0 for numbers, and element 1 for dates.
      * `all_evidence` combines all columns, and `general_evidence` all but the buyers' fields. */
-    unsigned all_evidence[2] = {0}, general_evidence[2] = {0};
+    unsigned all_evidence[2] = {}, general_evidence[2] = {};
     for (size_t row = layout->heading_row + 1; row < layout->end_row; row++)
         for (size_t i = 0; i < book->rows[row].count; i++)
             record_convention_evidence(reading, layout, row,
@@ -428,10 +428,10 @@ static void report_no_headings(struct fc_sheet_reading *reading)
 {
     const char *wanted = reading->options->worksheet;
     if (wanted && !reading->book.is_csv)
-        fc_sheet_report(reading, NULL, "no_headings", false,
+        fc_sheet_report(reading, nullptr, "no_headings", false,
                         "there is no worksheet \"%.80s\" with a heading such as \"Title\"", wanted);
     else
-        fc_sheet_report(reading, NULL, "no_headings", false,
+        fc_sheet_report(reading, nullptr, "no_headings", false,
                         "no row of headings was found: the sheet needs a column \"Title\" (in any "
                         "language of the EU). Start from the template, or import with --column "
                         "'HEADING=Title'");
@@ -440,7 +440,7 @@ static void report_no_headings(struct fc_sheet_reading *reading)
 enum fc_err fc_sheet_find_layouts(struct fc_sheet_reading *reading)
 {
     const struct fc_workbook *book = &reading->book;
-    size_t counts[FC_WORKSHEETS_MAX] = {0}, max_count = 0;
+    size_t counts[FC_WORKSHEETS_MAX] = {}, max_count = 0;
     for (size_t i = 0; i < book->worksheet_count; i++) {
         struct fc_sheet_layout *layout = &reading->layouts[i];
         if (is_chosen(reading, &book->worksheets[i]))

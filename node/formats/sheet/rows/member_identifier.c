@@ -9,13 +9,13 @@ static struct fc_sheet_node *publisher_of(const struct fc_sheet_model *model)
 {
     const struct fc_sheet_statement *link =
         fc_sheet_first_link(model->subject, &fc_sheet_fields[FC_COL_PUBLISHER].property);
-    return link ? link->node : NULL;
+    return link ? link->node : nullptr;
 }
 
 const char *fc_sheet_publisher_name(const struct fc_sheet_model *model)
 {
     const struct fc_sheet_node *publisher = publisher_of(model);
-    const struct fc_sheet_statement *name = publisher ? fc_sheet_label(publisher) : NULL;
+    const struct fc_sheet_statement *name = publisher ? fc_sheet_label(publisher) : nullptr;
     return name ? name->text : "";
 }
 

@@ -20,7 +20,7 @@ static const char *first_value(struct fc_sheet_model *model, enum fc_sheet_field
     const struct fc_sheet_statement *found = fc_sheet_find_statement(
         model->subject->first,
         fc_sheet_predicate(model->subject, &fc_sheet_fields[field].property));
-    return found ? fc_sheet_render_value(model, field, found) : NULL;
+    return found ? fc_sheet_render_value(model, field, found) : nullptr;
 }
 
 /* A missing title is an error, and any other missing field a warning. */
@@ -65,8 +65,8 @@ static void patch_entry(struct fc_sheet_reading *reading)
 /* Fails with FC_E_SUBJECT if the new document would be published under another key. */
 static enum fc_err check_key(struct fc_sheet_reading *reading, const char *key)
 {
-    struct fc_document document = {0};
-    enum fc_err err = fc_document_identify(fc_buf_span(&reading->document), &document, NULL);
+    struct fc_document document = {};
+    enum fc_err err = fc_document_identify(fc_buf_span(&reading->document), &document, nullptr);
     if (err == FC_OK && (!document.key || strcmp(document.key, key) != 0))
         err = FC_E_SUBJECT;
     fc_document_finish(&document);
@@ -116,7 +116,7 @@ static enum fc_err load_entry(struct fc_sheet_reading *reading, const char *key)
     reading->withheld = err == FC_E_WITHHELD;
     reading->failed = reading->skipped = reading->depends_on_service = false;
     reading->change_count = 0;
-    fc_sheet_model_load(&reading->model, key, reading->is_new ? NULL : &current);
+    fc_sheet_model_load(&reading->model, key, reading->is_new ? nullptr : &current);
     if (err != FC_OK && err != FC_E_MISSING && err != FC_E_WITHHELD)
         return err;
     return reading->model.err;
@@ -163,7 +163,7 @@ static enum fc_err apply_rows(struct fc_sheet_reading *reading, const struct fc_
         /* Undo the trial. Do not fetch the entry again, because it may have changed. */
         const struct fc_span current = fc_buf_span(&reading->current);
         reading->change_count = 0;
-        fc_sheet_model_load(&reading->model, key, reading->is_new ? NULL : &current);
+        fc_sheet_model_load(&reading->model, key, reading->is_new ? nullptr : &current);
         if (!fc_sheet_collect_cells(reading, group))
             return FC_OK;
     }

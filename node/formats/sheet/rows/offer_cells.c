@@ -49,7 +49,7 @@ static void check_audience(struct fc_sheet_reading *reading, const struct fc_she
 
 static void keep_tax_cell(struct fc_sheet_reading *reading, struct fc_sheet_cell cell)
 {
-    struct fc_sheet_cell *copy = NULL;
+    struct fc_sheet_cell *copy = nullptr;
     if (!reading->tax_cell) {
         append_cell(&reading->model, &copy, cell);
         reading->tax_cell = copy;
@@ -89,7 +89,7 @@ static struct fc_sheet_cell cell_of(struct fc_sheet_reading *reading, size_t row
         cell.unit = unit;
     } else if (column->meaning.field == FC_COL_PLANS) {
         /* Unlike the text that is shown, the unit says which currency a "$" is. */
-        struct fc_buf text = {0};
+        struct fc_buf text = {};
         fc_buf_format(&text, "%s %s", number, unit);
         cell.text = fc_sheet_adopt_buf(&reading->model, &text);
     }
@@ -166,7 +166,7 @@ bool fc_sheet_collect_cells(struct fc_sheet_reading *reading, const struct fc_sh
     reading->merged =
         (struct fc_sheet_row){group->first, present, fc_sheet_alloc(model, cells_bytes)};
     reading->row_count = 0;
-    reading->tax_cell = NULL;
+    reading->tax_cell = nullptr;
 
     /* An offer's rows may come from several worksheets. In `merged`, a slot is present if any of
      * them has a column for it. */
@@ -208,7 +208,7 @@ void fc_sheet_set_default_text(struct fc_sheet_reading *reading, struct fc_sheet
                                enum fc_sheet_field_id field, const struct fc_sheet_column *column,
                                const char *text)
 {
-    struct fc_sheet_cell *cell = NULL;
+    struct fc_sheet_cell *cell = nullptr;
     append_cell(
         &reading->model, &cell,
         (struct fc_sheet_cell){.column = column,
@@ -221,12 +221,12 @@ void fc_sheet_set_default_text(struct fc_sheet_reading *reading, struct fc_sheet
 
 struct fc_sheet_cell *fc_sheet_take_cells(struct fc_sheet_reading *reading, int slot)
 {
-    struct fc_sheet_cell *all = NULL;
+    struct fc_sheet_cell *all = nullptr;
     for (size_t i = 0; slot >= 0 && i < reading->row_count; i++) {
         struct fc_sheet_cell **cells = &reading->rows[i].cells[slot];
         for (; *cells; *cells = (*cells)->next) {
             struct fc_sheet_cell cell = **cells;
-            cell.next = NULL;
+            cell.next = nullptr;
             append_cell(&reading->model, &all, cell);
         }
     }

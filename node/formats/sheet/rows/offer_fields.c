@@ -34,7 +34,8 @@ enum { KIND_UNKNOWN = -1 };
  * KIND_UNKNOWN. */
 static int kind_named(const char *text)
 {
-    static const char *const apis[] = {"API", "APIs", "REST API", "Web API", "DataService", NULL};
+    static const char *const apis[] = {"API",     "APIs",        "REST API",
+                                       "Web API", "DataService", nullptr};
     if (fc_iri_ok(text))
         text = fc_iri_local(text);
     const char *kind = fc_kind_named(fc_span_str(text));
@@ -52,7 +53,7 @@ static int kind_named(const char *text)
 static void add_class(struct fc_sheet_model *model, const char *iri)
 {
     fc_sheet_add_statement(model, model->subject, FC_RDF_TYPE,
-                           fc_sheet_link_to(fc_sheet_node(model, iri, NULL)));
+                           fc_sheet_link_to(fc_sheet_node(model, iri, nullptr)));
 }
 
 /* Replaces the classes that state the offer's kind, and keeps any others. */
@@ -181,7 +182,7 @@ static void patch_linked(struct fc_sheet_reading *reading, const struct fc_sheet
                          const struct fc_sheet_statement *link)
 {
     struct fc_sheet_model *model = &reading->model;
-    struct fc_sheet_node *node = link ? link->node : fc_sheet_node(model, NULL, via->range);
+    struct fc_sheet_node *node = link ? link->node : fc_sheet_node(model, nullptr, via->range);
     bool changed = false;
     if (via == fc_sheet_fields[FC_COL_PRICE].via)
         fc_sheet_prepare_price(reading, node);
@@ -280,7 +281,7 @@ static void check_offices(struct fc_sheet_reading *reading)
     const struct fc_sheet_cell *seat = fc_sheet_cells_of(reading, &reading->merged, FC_COL_SEAT);
     const struct fc_sheet_cell *headquarters =
         fc_sheet_cells_of(reading, &reading->merged, FC_COL_HEADQUARTERS);
-    const bool has_only_one = (seat != NULL) != (headquarters != NULL);
+    const bool has_only_one = (seat != nullptr) != (headquarters != nullptr);
     if (reading->is_new && has_only_one)
         fc_sheet_report(reading, seat ? seat : headquarters, "unclear_value", true,
                         "buyers who exclude foreign law will not find this offer: fill in both "
@@ -329,7 +330,7 @@ static void patch_plans(struct fc_sheet_reading *reading)
     const bool had_hidden_prices = has_hidden_prices(reading->model.subject);
     /* An export had this plan under "Monthly cap", so "Other plans" does not remove it. */
     const struct fc_sheet_statement *cap =
-        reading->joined.lacks_cap ? fc_column_plans_find_rate(&reading->model, "month") : NULL;
+        reading->joined.lacks_cap ? fc_column_plans_find_rate(&reading->model, "month") : nullptr;
     if (cap)
         cap->node->has_price_column = true;
     if (fc_sheet_prices_are_plans(reading, main_plan)) {
@@ -391,7 +392,7 @@ static void patch_subject(struct fc_sheet_reading *reading)
     else
         reading->merged.has_column = leave_out_service_cells(reading);
     if (publisher && publisher[0] && takes_default_publisher(reading))
-        fc_sheet_set_default_text(reading, model->subject, FC_COL_PUBLISHER, NULL, publisher);
+        fc_sheet_set_default_text(reading, model->subject, FC_COL_PUBLISHER, nullptr, publisher);
 
     for (size_t i = 0; i < reading->slot_count; i++) {
         enum fc_sheet_field_id field = reading->slots[i].field;
@@ -440,7 +441,7 @@ void fc_sheet_patch_fields(struct fc_sheet_reading *reading)
     reading->model.is_listed = reading->options->is_listed;
     add_aliases(reading);
     if (reading->options->derived_from)
-        fc_sheet_add_statement(
-            &reading->model, reading->model.subject, FC_PROV "wasDerivedFrom",
-            fc_sheet_link_to(fc_sheet_node(&reading->model, reading->options->derived_from, NULL)));
+        fc_sheet_add_statement(&reading->model, reading->model.subject, FC_PROV "wasDerivedFrom",
+                               fc_sheet_link_to(fc_sheet_node(
+                                   &reading->model, reading->options->derived_from, nullptr)));
 }

@@ -16,13 +16,13 @@ static const struct fc_sheet_cell *find_charge(struct fc_sheet_reading *reading,
                                                struct fc_sheet_price *parts)
 {
     const struct fc_sheet_cell *cell = fc_sheet_cells_of(reading, &reading->merged, field);
-    *parts = (struct fc_sheet_price){0};
+    *parts = (struct fc_sheet_price){};
     if (!cell || fc_local_is_placeholder(cell->text) ||
         fc_sheet_column_remark(reading, field, cell)[0])
-        return NULL;
+        return nullptr;
     const bool is_read =
         fc_sheet_split_price(fc_span_str(cell->text), parts) || fc_sheet_is_on_request(cell->text);
-    return is_read ? cell : NULL;
+    return is_read ? cell : nullptr;
 }
 
 /* Warns if a number format shows text that is neither a unit nor an unambiguous currency. */

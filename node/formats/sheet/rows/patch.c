@@ -38,7 +38,7 @@ struct fc_sheet_cell *fc_sheet_cells_of(const struct fc_sheet_reading *reading,
     for (size_t i = 0; i < reading->slot_count; i++)
         if (reading->slots[i].field == field && row->cells[i])
             return row->cells[i];
-    return NULL;
+    return nullptr;
 }
 
 void fc_sheet_record_change(struct fc_sheet_reading *reading, const char *heading)
@@ -72,7 +72,7 @@ const char *fc_sheet_slot_language(const struct fc_sheet_reading *reading,
                                    const struct fc_sheet_slot *slot, bool filled)
 {
     const struct fc_sheet_field *field = &fc_sheet_fields[slot->field];
-    const char *option = reading->options->language, *only_language = NULL;
+    const char *option = reading->options->language, *only_language = nullptr;
     bool several = false;
     if (field->type != FC_VALUE_TEXT)
         return ""; /* not slot->language, because the slot may be temporary */
@@ -110,7 +110,7 @@ static struct value *append_value(struct patch *patch, struct fc_sheet_statement
 /* Marks the values whose text or IRI is `text` as kept. Returns the first, or NULL. */
 static struct value *keep_matching(const struct patch *patch, const char *text)
 {
-    struct value *first = NULL;
+    struct value *first = nullptr;
     for (struct value *value = patch->values; value; value = value->next) {
         const struct fc_sheet_node *node = value->statement->node;
         if (value->is_misread)
@@ -136,8 +136,8 @@ static struct value *keep_reformatted(const struct patch *patch, const struct fc
     char normal[2][FC_LOCAL_BYTES];
     for (const struct value *old = patch->values; old && !old->is_new; old = old->next) {
         if (type >= FC_VALUE_DATE && type <= FC_VALUE_PRICE &&
-            strcmp(fc_sheet_normalise_item(patch->field, NULL, old->shown, normal[0]),
-                   fc_sheet_normalise_item(patch->field, NULL, parsed, normal[1])) == 0)
+            strcmp(fc_sheet_normalise_item(patch->field, nullptr, old->shown, normal[0]),
+                   fc_sheet_normalise_item(patch->field, nullptr, parsed, normal[1])) == 0)
             return keep_matching(patch, old->shown);
         if (type == FC_VALUE_DATE || !fc_local_is_reformatted(old->shown, item))
             continue;
@@ -150,7 +150,7 @@ static struct value *keep_reformatted(const struct patch *patch, const struct fc
                         old->shown, item);
         return keep_matching(patch, old->shown);
     }
-    return NULL;
+    return nullptr;
 }
 
 /* An export in German, say, writes the price 1.125 as 1,125. The parser would reject that as
@@ -175,7 +175,7 @@ static struct value *keep_same_company(const struct patch *patch, const char *sh
         if (!each->is_misread && each->statement->node &&
             fc_sheet_is_same_company(each->shown, shown))
             return keep_matching(patch, each->shown);
-    return NULL;
+    return nullptr;
 }
 
 /* Returns the value that an item stands for, adding it if it is new. Returns NULL on error. */
@@ -184,7 +184,7 @@ static struct value *read_item(struct patch *patch, const struct fc_sheet_item *
     struct fc_sheet_model *model = &patch->reading->model;
     const struct fc_sheet_cell *cell = item->cell;
     const bool has_remark = item->remark || item->column_remark;
-    struct value *value = has_remark ? NULL : keep_matching(patch, item->text);
+    struct value *value = has_remark ? nullptr : keep_matching(patch, item->text);
     if (!value && !has_remark && fc_sheet_fields[patch->field].type == FC_VALUE_PRICE)
         value = keep_exported_amount(patch, cell, item->text);
     if (value)
@@ -194,7 +194,7 @@ static struct value *read_item(struct patch *patch, const struct fc_sheet_item *
      * again: by IRI, by its rendered text, and as a reformatted number or date. */
     struct fc_sheet_statement *parsed = fc_sheet_alloc(model, sizeof *parsed);
     if (!parsed || !fc_sheet_read_value(item, parsed))
-        return NULL;
+        return nullptr;
     parsed->language = patch->language;
     const char *shown = fc_sheet_render_value(model, patch->field, parsed);
     value = keep_matching(patch, parsed->node && parsed->node->iri ? parsed->node->iri : shown);
@@ -211,7 +211,7 @@ static struct value *read_item(struct patch *patch, const struct fc_sheet_item *
         fc_sheet_report(patch->reading, cell, "too_large", false,
                         "the list has more than the limit of %d values: shorten it",
                         FC_SHEET_ITEMS_MAX);
-        return NULL;
+        return nullptr;
     }
     value = append_value(patch, parsed, shown);
     if (value)
@@ -263,7 +263,7 @@ static bool report_contradiction(const struct patch *patch, const struct fc_shee
 static bool read_cells(struct patch *patch, const struct fc_sheet_cell *cells)
 {
     struct fc_sheet_reading *reading = patch->reading;
-    const struct value *previous = NULL;
+    const struct value *previous = nullptr;
     for (const struct fc_sheet_cell *cell = cells; cell; cell = cell->next)
         if (!fc_sheet_check_readable(reading, cell))
             return false;
@@ -297,13 +297,13 @@ static bool read_cells(struct patch *patch, const struct fc_sheet_cell *cells)
  * did. */
 static bool rename_agent(const struct patch *patch)
 {
-    const struct value *old = patch->values, *added = old ? old->next : NULL;
+    const struct value *old = patch->values, *added = old ? old->next : nullptr;
     const bool has_two_values = added && !added->next;
     const bool is_replacement = has_two_values && !old->is_new && !old->is_kept && added->is_new;
     if (fc_sheet_fields[patch->field].type != FC_VALUE_AGENT || !is_replacement)
         return false;
     const struct fc_sheet_node *agent = old->statement->node;
-    struct fc_sheet_statement *label = agent ? fc_sheet_label(agent) : NULL;
+    struct fc_sheet_statement *label = agent ? fc_sheet_label(agent) : nullptr;
     if (!label || agent->iri || agent->references > 1 || added->statement->node->iri)
         return false;
     label->text = added->shown;
@@ -347,7 +347,7 @@ static bool apply_patch(const struct patch *patch)
 
 static bool is_exported(const struct fc_sheet_reading *reading)
 {
-    return fc_sheet_cells_of(reading, &reading->merged, FC_COL_TOKEN) != NULL;
+    return fc_sheet_cells_of(reading, &reading->merged, FC_COL_TOKEN) != nullptr;
 }
 
 /* Whether the cells may be those from which an earlier release made the service. Importing them
@@ -416,14 +416,14 @@ bool fc_sheet_apply_cells(struct fc_sheet_reading *reading, struct fc_sheet_node
         return false;
     patch.tail = &patch.values;
     patch.predicate = fc_sheet_predicate(node, &fc_sheet_fields[slot->field].property);
-    patch.language = fc_sheet_slot_language(reading, node, slot, cells != NULL);
+    patch.language = fc_sheet_slot_language(reading, node, slot, cells != nullptr);
     for (struct fc_sheet_statement *each = fc_sheet_find_statement(node->first, patch.predicate);
          each; each = fc_sheet_find_statement(each->next, patch.predicate)) {
         if (!fc_sheet_is_in_language(slot->field, each, patch.language) ||
             fc_sheet_is_unread_marker(slot->field, each->text))
             continue;
         const char *shown = fc_sheet_render_value(model, slot->field, each);
-        struct value *old = shown[0] ? append_value(&patch, each, shown) : NULL;
+        struct value *old = shown[0] ? append_value(&patch, each, shown) : nullptr;
         if (old)
             old->is_misread = is_misread(&patch, old);
     }

@@ -12,7 +12,7 @@ static const struct fc_sheet_cell *filled_cell(const struct fc_sheet_reading *re
                                                enum fc_sheet_field_id field)
 {
     const struct fc_sheet_cell *cell = fc_sheet_cells_of(reading, &reading->merged, field);
-    return cell && !fc_local_is_placeholder(cell->text) ? cell : NULL;
+    return cell && !fc_local_is_placeholder(cell->text) ? cell : nullptr;
 }
 
 bool fc_sheet_has_several_price_columns(struct fc_sheet_reading *reading)
@@ -30,7 +30,7 @@ static const struct fc_sheet_cell *term_cell(const struct fc_sheet_reading *read
     const struct fc_sheet_cell *cell = filled_cell(reading, FC_COL_MIN_TERM);
     const bool is_none = cell && (strcmp(cell->text, "0") == 0 ||
                                   fc_service_word_is(fc_span_str(cell->text), FC_SERVICE_NONE));
-    return is_none ? NULL : cell;
+    return is_none ? nullptr : cell;
 }
 
 static size_t count_unnamed_plans(const struct fc_sheet_node *subject)
@@ -44,17 +44,17 @@ static size_t count_unnamed_plans(const struct fc_sheet_node *subject)
 
 static bool is_more_than_a_price(struct fc_sheet_model *model, const char *text)
 {
-    struct fc_sheet_plan plan = {0};
+    struct fc_sheet_plan plan = {};
     return fc_sheet_price_remainder(fc_span_str(text)).len > 0 &&
            (fc_sheet_split_plan(model, text, &plan).len == 0 ||
-            fc_sheet_possible_place(model, NULL, text));
+            fc_sheet_possible_place(model, nullptr, text));
 }
 
 bool fc_sheet_prices_are_plans(struct fc_sheet_reading *reading,
                                const struct fc_sheet_statement *main_plan)
 {
     struct fc_sheet_model *model = &reading->model;
-    const struct fc_sheet_node *old = main_plan ? main_plan->node : NULL;
+    const struct fc_sheet_node *old = main_plan ? main_plan->node : nullptr;
     const struct fc_sheet_cell *price = filled_cell(reading, FC_COL_PRICE);
     if (!fc_sheet_has_column(reading, FC_COL_PRICE))
         return false;
@@ -85,7 +85,7 @@ static struct fc_sheet_item item_of(struct fc_sheet_reading *reading, enum fc_sh
                                   .field = field,
                                   .cell = cell,
                                   .text = cell->text,
-                                  .column_remark = remark[0] ? remark : NULL};
+                                  .column_remark = remark[0] ? remark : nullptr};
 }
 
 /* What the columns beside the price say. Texts are "" if they say nothing. */
@@ -101,7 +101,7 @@ static const char *value_of(struct fc_sheet_reading *reading, enum fc_sheet_fiel
                             const struct fc_sheet_node *old)
 {
     const struct fc_sheet_cell *cell = filled_cell(reading, field);
-    struct fc_sheet_statement value = {0};
+    struct fc_sheet_statement value = {};
     if (!fc_sheet_has_column(reading, field))
         return fc_sheet_property_text(old, fc_sheet_fields[field].property.aliases);
     if (!cell)
@@ -115,7 +115,7 @@ static const char *read_term(struct fc_sheet_reading *reading)
 {
     const struct fc_sheet_cell *cell = term_cell(reading);
     char duration[FC_LOCAL_BYTES];
-    struct fc_buf typed = {0};
+    struct fc_buf typed = {};
     if (!cell)
         return "";
     const struct fc_sheet_note *note = &cell->column->note;
@@ -234,10 +234,10 @@ static struct fc_sheet_node *plan_as_text(const struct fc_sheet_item *item,
     struct fc_sheet_model *model = &item->reading->model;
     const struct fc_sheet_note *note = &item->cell->column->note;
     struct fc_sheet_node *node =
-        fc_sheet_node(model, NULL, fc_sheet_fields[FC_COL_PRICE].via->range);
+        fc_sheet_node(model, nullptr, fc_sheet_fields[FC_COL_PRICE].via->range);
     struct fc_sheet_statement value;
     if (!fc_sheet_read_value(item, &value))
-        return NULL;
+        return nullptr;
     warn_of_unused_cell(item->reading, defaults->fee);
     warn_of_unused_cell(item->reading, term_cell(item->reading));
     fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "price", value);
@@ -245,7 +245,7 @@ static struct fc_sheet_node *plan_as_text(const struct fc_sheet_item *item,
                       first_stated(note->unit, defaults->unit, ""));
     const char *place = note->country;
     if (!place)
-        place = fc_sheet_possible_place(model, NULL, item->text);
+        place = fc_sheet_possible_place(model, nullptr, item->text);
     fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "eligibleRegion", place);
     return node;
 }
@@ -260,14 +260,15 @@ static struct fc_sheet_node *read_cell(struct fc_sheet_reading *reading,
     const struct fc_sheet_note *heading = &cell->column->note;
     const struct fc_sheet_note format =
         fc_sheet_note_read(FC_COL_PRICE, fc_span_str(fc_sheet_format_unit_of(cell)));
-    const struct fc_sheet_statement *label = defaults->old ? fc_sheet_label(defaults->old) : NULL;
-    struct fc_sheet_plan plan = {.name = label ? label->text : NULL};
+    const struct fc_sheet_statement *label =
+        defaults->old ? fc_sheet_label(defaults->old) : nullptr;
+    struct fc_sheet_plan plan = {.name = label ? label->text : nullptr};
     if (item.column_remark || fc_sheet_split_plan(model, cell->text, &plan).len > 0)
         return plan_as_text(&item, defaults);
 
     const char *unit = first_stated(format.unit, heading->unit, defaults->unit);
     const char *term = first_stated(heading->min_term, defaults->min_term, "");
-    const bool has_own_unit = plan.charges[0].unit != NULL;
+    const bool has_own_unit = plan.charges[0].unit != nullptr;
     if (!has_own_unit && unit[0] && strcmp(plan.charges[0].amount, FC_SERVICE_ON_REQUEST) != 0)
         plan.charges[0].unit = fc_sheet_copy_text(model, fc_span_str(unit));
     report_conflict(reading, FC_COL_MIN_TERM, defaults->min_term, plan.min_term);
@@ -280,7 +281,7 @@ static struct fc_sheet_node *read_cell(struct fc_sheet_reading *reading,
     if (!fc_sheet_resolve_plan(&item, &plan,
                                first_stated(format.currency, heading->currency, defaults->currency),
                                tax))
-        return NULL;
+        return nullptr;
     if (!fc_sheet_has_several_price_columns(reading) && cell != reading->joined.cap) {
         report_conflict(reading, FC_COL_CURRENCY, defaults->currency, plan.currency);
         report_conflict(reading, FC_COL_PRICE_UNIT, defaults->unit, plan.charges[0].unit);
@@ -300,7 +301,7 @@ static struct fc_sheet_node *find_equal_plan(struct fc_sheet_model *model,
          each = fc_sheet_find_link(each->next, each->predicate))
         if (strcmp(fc_sheet_plan_text(model, each->node, true), text) == 0)
             return each->node;
-    return NULL;
+    return nullptr;
 }
 
 /* Whether the cell is what an export writes for the old plan, and nothing stands beside it. */
@@ -358,7 +359,7 @@ static bool check_rows_agree(struct fc_sheet_reading *reading, const struct fc_s
 static void apply_cap(struct fc_sheet_reading *reading, struct defaults defaults,
                       const struct fc_sheet_statement *old)
 {
-    defaults.old = old ? old->node : NULL;
+    defaults.old = old ? old->node : nullptr;
     defaults.unit = "month";
     defaults.currency = first_stated(
         reading->joined.cap_currency,
@@ -372,15 +373,15 @@ void fc_sheet_apply_price_cells(struct fc_sheet_reading *reading,
     struct fc_sheet_model *model = &reading->model;
     const bool has_several = fc_sheet_has_several_price_columns(reading);
     const struct fc_sheet_cell *cells = fc_sheet_cells_of(reading, &reading->merged, FC_COL_PRICE);
-    struct fc_sheet_node *old = main_plan ? main_plan->node : NULL;
+    struct fc_sheet_node *old = main_plan ? main_plan->node : nullptr;
     const struct fc_sheet_statement *cap = fc_column_plans_find_cap(reading);
     const struct defaults defaults = {
         .currency = value_of(reading, FC_COL_CURRENCY, cap && !old ? cap->node : old),
         .is_amount = cells && cells->kind == FC_CELL_NUMBER,
-        .unit = value_of(reading, FC_COL_PRICE_UNIT, has_several ? NULL : old),
+        .unit = value_of(reading, FC_COL_PRICE_UNIT, has_several ? nullptr : old),
         .min_term = read_term(reading),
         .fee = filled_cell(reading, FC_COL_SETUP_FEE),
-        .old = has_several ? NULL : old};
+        .old = has_several ? nullptr : old};
     if (!check_rows_agree(reading, cells))
         return;
     for (const struct fc_sheet_cell *cell = cells; cell; cell = cell->next)

@@ -8,7 +8,7 @@ static bool lacks_unit(struct fc_sheet_model *model, const struct fc_sheet_node 
     double amount;
     fc_sheet_plan_of(model, node, &plan);
     return plan.charge_count > 0 && !plan.charges[0].unit && plan.charges[0].amount &&
-           fc_local_parse_number(plan.charges[0].amount, &amount, NULL) && amount > 0;
+           fc_local_parse_number(plan.charges[0].amount, &amount, nullptr) && amount > 0;
 }
 
 /* Of several price columns, returns the first that states no unit. May return NULL. */

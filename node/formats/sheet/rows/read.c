@@ -19,7 +19,7 @@ static bool begins_like_a_document(struct fc_span text)
  * "Prefix" could also be headings. */
 static bool begins_like_turtle(struct fc_span text)
 {
-    struct fc_span line = {0};
+    struct fc_span line = {};
     while (text.len > 0 && (line.len == 0 || line.data[0] == '#'))
         line = fc_ascii_strip(fc_span_take(&text, '\n'));
     return fc_span_contains(line, "<http") &&
@@ -66,7 +66,7 @@ static struct fc_sheet_cell first_non_ascii_word(const struct fc_workbook *book)
             }
         }
     }
-    return (struct fc_sheet_cell){0};
+    return (struct fc_sheet_cell){};
 }
 
 /* Reads the file's cells. If the code page had to be guessed, the file is read again with the
@@ -84,7 +84,7 @@ static enum fc_err read_workbook(struct fc_sheet_reading *reading, struct fc_spa
         err = fc_workbook_read(bytes, &options, book);
     }
     if (err != FC_OK && book->error.code)
-        fc_sheet_report(reading, NULL, book->error.code, false, "%s", book->error.message);
+        fc_sheet_report(reading, nullptr, book->error.code, false, "%s", book->error.message);
     if (err != FC_OK || !book->guessed_encoding)
         return err;
 

@@ -99,7 +99,7 @@ enum fc_err fc_sheet_rename_columns(struct fc_sheet_reading *reading)
         err = rename_worksheet(reading, &reading->book.worksheets[i], is_used);
     for (size_t i = 0; i < options->column_count && err == FC_OK; i++)
         if (!is_used[i])
-            fc_sheet_report(reading, NULL, "unknown_column", true,
+            fc_sheet_report(reading, nullptr, "unknown_column", true,
                             "--column '%.200s' renames nothing: write the heading as the sheet "
                             "has it, and name it only once",
                             options->columns[i]);
@@ -124,7 +124,7 @@ void fc_sheet_report_unknown_heading(struct fc_sheet_reading *reading,
     const int language = fc_heading_language(fc_sheet_layout_of(reading, place->row)->language);
     const struct fc_sheet_note note = fc_sheet_note_read(FC_COL_PRICE, fc_span_str(heading));
     char nearest[FC_HEADING_BYTES] = "HEADING";
-    struct fc_buf option = {0};
+    struct fc_buf option = {};
     if (!note.remark[0] && (note.currency[0] || note.tax != FC_SHEET_TAX_UNSTATED))
         fc_heading_write(FC_COL_PRICE, language, "", nearest);
     else

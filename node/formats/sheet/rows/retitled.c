@@ -16,7 +16,7 @@ struct title {
 static void split_title(const char *text, struct title *title)
 {
     static const char separators[] = " \n,.:;-_/()";
-    *title = (struct title){0};
+    *title = (struct title){};
     (void)fc_fold(fc_span_str(text), title->text, sizeof title->text - 1);
     const char *at = title->text + strspn(title->text, separators);
     while (*at && title->count < TITLE_WORDS) {
@@ -64,7 +64,7 @@ void fc_sheet_check_retitled(struct fc_sheet_reading *reading, const struct fc_s
 {
     struct fc_sheet_model *model = &reading->model;
     const struct fc_sheet_cell *cell = fc_sheet_cells_of(reading, &reading->merged, FC_COL_TITLE);
-    const char *before = fc_sheet_render_value(model, FC_COL_TITLE, old), *after = NULL;
+    const char *before = fc_sheet_render_value(model, FC_COL_TITLE, old), *after = nullptr;
     /* The rows have already been applied. Look for a related title in the old title's language. */
     for (struct fc_sheet_statement *each =
              fc_sheet_find_statement(model->subject->first, old->predicate);

@@ -45,7 +45,7 @@ static char *write_checksum(struct fc_span token, char out[CHECKSUM_CHARS + 1])
 void fc_sheet_token_begin(struct fc_sheet_model *model, const struct fc_sheet_text *texts,
                           const struct fc_hash *participant, struct fc_buf *token)
 {
-    struct fc_sheet_digest digest = {0};
+    struct fc_sheet_digest digest = {};
     char text[PREFIX_CHARS + 1];
     fc_sheet_digest_entry(model, texts, &digest);
     fc_buf_text(token, write_prefix(participant, model->subject->iri, text));
@@ -85,7 +85,7 @@ static bool parse_token(const char *token, struct fc_sheet_digest *digest, uint6
         fc_sheet_digest_add(digest, (uint16_t)(bytes[0] << 8 | bytes[1]),
                             (uint32_t)bytes[2] << 16 | (uint32_t)bytes[3] << 8 | bytes[4]);
     }
-    *version = *end ? strtoull(end + 1, NULL, 16) : 0;
+    *version = *end ? strtoull(end + 1, nullptr, 16) : 0;
     return true;
 }
 
@@ -105,7 +105,7 @@ static enum token_status find_token(struct fc_sheet_reading *reading,
     char prefix[PREFIX_CHARS + 1];
     for (; participant && cell && best != TOKEN_VALID; cell = cell->next) {
         uint64_t version = 0;
-        *exported = (struct fc_sheet_digest){0};
+        *exported = (struct fc_sheet_digest){};
         write_prefix(participant, reading->model.subject->iri, prefix);
         const bool intact = parse_token(cell->text, exported, &version);
         const bool is_same_participant = strncmp(cell->text, prefix, OWNER_CHARS) == 0;
@@ -142,7 +142,7 @@ static bool is_legacy_export(const struct fc_sheet_reading *reading,
 static bool has_main_plan(struct fc_sheet_model *model, const struct fc_sheet_digest *exported)
 {
     const struct fc_sheet_statement *plan = fc_sheet_main_plan(model->subject);
-    struct fc_sheet_digest current = {0};
+    struct fc_sheet_digest current = {};
     if (!plan)
         return false;
     for (enum fc_sheet_field_id field = FC_COL_PRICE; field <= FC_COL_SETUP_FEE; field++) {
@@ -267,7 +267,7 @@ static bool is_edited(const struct comparison *comparison, bool applied)
 /* Whether exporting the entry now would give the same digest. */
 static bool is_unchanged(struct fc_sheet_model *model, const struct fc_sheet_digest *exported)
 {
-    struct fc_sheet_digest current = {0};
+    struct fc_sheet_digest current = {};
     fc_sheet_digest_entry(model, fc_sheet_render_entry(model), &current);
     for (size_t i = 0; i < current.count; i++)
         if (fc_sheet_digests_differ(&current, exported, current.columns[i].column))
@@ -296,7 +296,7 @@ static bool check_conflicts(struct fc_sheet_reading *reading, struct comparison 
     struct fc_sheet_model *model = &reading->model;
     const struct fc_sheet_sink *sink = reading->sink;
     const char *key = model->subject->iri;
-    const char *removal = NULL; /* why the offer is no longer public */
+    const char *removal = nullptr; /* why the offer is no longer public */
     if (reading->is_new)
         removal = "deleted";
     else if (sink->would_expose && sink->would_expose(sink->ctx, key))
@@ -348,7 +348,7 @@ bool fc_sheet_check_token(struct fc_sheet_reading *reading, fc_sheet_trial *try_
     reading->is_legacy_export = reading->exported_main_plan = false;
     if (!fc_sheet_cells_of(reading, &reading->merged, FC_COL_TOKEN))
         return false;
-    struct comparison comparison = {0};
+    struct comparison comparison = {};
     const enum token_status status = find_token(reading, &comparison.exported);
     reading->is_legacy_export = is_legacy_export(reading, &comparison.exported);
     reading->exported_main_plan =

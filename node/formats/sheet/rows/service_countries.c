@@ -34,8 +34,8 @@ static void add_published(struct fc_sheet_reading *reading, const char *key,
                           const struct collection *collection)
 {
     const struct fc_sheet_sink *sink = reading->sink;
-    struct fc_buf document = {0};
-    struct fc_sheet_model model = {0};
+    struct fc_buf document = {};
+    struct fc_sheet_model model = {};
     if (sink->get_published && sink->get_published(sink->ctx, key, &document) == FC_OK) {
         const struct fc_span bytes = fc_buf_span(&document);
         fc_sheet_model_load(&model, key, &bytes);
@@ -70,7 +70,7 @@ const char *fc_sheet_service_countries(struct fc_sheet_reading *reading)
     if (!service || !service->node->iri)
         return "";
     const bool has_own_sites =
-        fc_sheet_first_link(model->subject, &fc_sheet_fields[FC_COL_HOSTING].property) != NULL;
+        fc_sheet_first_link(model->subject, &fc_sheet_fields[FC_COL_HOSTING].property) != nullptr;
     const struct fc_hash name = fc_hash2("fedcat.sheet", fc_span_str(service->node->iri),
                                          fc_span(&has_own_sites, sizeof has_own_sites));
     if (!fc_hash_eq(&name, &reading->last_service))

@@ -55,7 +55,7 @@ static const char *site_text_of(struct fc_sheet_reading *reading, const struct f
 {
     struct fc_sheet_model *model = &reading->model;
     if (!is_location(cell))
-        return NULL;
+        return nullptr;
     const char *text = fc_sheet_plain_spaces(model, cell->text);
     const char *site = fc_sheet_site_of_location(model, text);
     if (site && !fc_sheet_read_site(fc_span_str(text)).country)
@@ -65,7 +65,7 @@ static const char *site_text_of(struct fc_sheet_reading *reading, const struct f
     if (site)
         return site;
     if (lists_countries(model, text) || has_site_in_row(reading, cell->row))
-        return NULL;
+        return nullptr;
     return text;
 }
 
@@ -83,7 +83,7 @@ void fc_sheet_fill_sites(struct fc_sheet_reading *reading)
 {
     const int places = fc_sheet_slot_of(reading, FC_COL_PLACE);
     const int hosting = fc_sheet_slot_of(reading, FC_COL_HOSTING);
-    struct fc_sheet_cell *sites = NULL, **end = &sites;
+    struct fc_sheet_cell *sites = nullptr, **end = &sites;
     if (places < 0 || states_site(reading))
         return;
     for (struct fc_sheet_cell **at = &reading->merged.cells[places]; *at;) {
@@ -95,7 +95,7 @@ void fc_sheet_fill_sites(struct fc_sheet_reading *reading)
         }
         note_column(reading, cell);
         *at = cell->next;
-        cell->next = NULL;
+        cell->next = nullptr;
         cell->text = site;
         *end = cell;
         end = &cell->next;
@@ -103,6 +103,6 @@ void fc_sheet_fill_sites(struct fc_sheet_reading *reading)
     if (!sites)
         return;
     if (hosting >= 0)
-        reading->merged.cells[hosting] = NULL; /* it had at most a placeholder */
+        reading->merged.cells[hosting] = nullptr; /* it had at most a placeholder */
     fc_sheet_set_default_cells(reading, reading->model.subject, FC_COL_HOSTING, sites);
 }

@@ -33,7 +33,7 @@ static void add_marker(struct markers *markers, const char *text)
 /* Writes the marker without the characters at which a list would be split. */
 static const char *marker_of(struct fc_sheet_model *model, const char *heading)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     const size_t len = fc_utf8_fit(fc_span_str(heading), HEADING_BYTES);
     fc_buf_text(&text, FC_SHEET_MARKER_START);
     for (size_t i = 0; i < len; i++) {
@@ -66,7 +66,7 @@ static void add_item_countries(struct fc_sheet_countries *set, struct fc_span it
     const struct fc_sheet_company company = fc_sheet_split_company(item);
     if (company.countries.len > 0 && (is_imported || is_plausible_country(company.countries)))
         (void)fc_sheet_add_countries(set, company.countries);
-    const char *country = is_imported ? fc_sheet_read_site(item).country : NULL;
+    const char *country = is_imported ? fc_sheet_read_site(item).country : nullptr;
     if (country)
         (void)fc_sheet_add_countries(set, fc_span_str(country));
     for (struct fc_span inside; fc_sheet_next_brackets(&item, &inside);) {
@@ -106,7 +106,7 @@ struct stated {
 static const char *find_unstated_country(struct fc_sheet_reading *reading, struct stated *stated,
                                          const char *text)
 {
-    struct fc_sheet_countries found = {0};
+    struct fc_sheet_countries found = {};
     add_cell_countries(&reading->model, &found, text, false);
     if (found.count > 0 && !stated->is_read) {
         add_stated_countries(reading, &stated->countries);
@@ -115,7 +115,7 @@ static const char *find_unstated_country(struct fc_sheet_reading *reading, struc
     for (size_t i = 0; i < found.count; i++)
         if (!fc_sheet_has_country(&stated->countries, found.codes[i]))
             return found.codes[i];
-    return NULL;
+    return nullptr;
 }
 
 static void add_row_markers(struct fc_sheet_reading *reading, size_t row, struct stated *stated,
@@ -129,7 +129,7 @@ static void add_row_markers(struct fc_sheet_reading *reading, size_t row, struct
             .row = row,
             .text = fc_workbook_text(book, cells[i].text)};
         const char *country =
-            cell.column->is_imported ? NULL : find_unstated_country(reading, stated, cell.text);
+            cell.column->is_imported ? nullptr : find_unstated_country(reading, stated, cell.text);
         if (!country)
             continue;
         char letters[FC_COLUMN_NAME_BYTES];
@@ -155,7 +155,7 @@ static void add_place_countries(struct fc_sheet_model *model, struct fc_sheet_co
          item = fc_sheet_next_item(model, &items)) {
         const char *site = fc_sheet_site_of_location(model, item);
         if (!site) /* of several towns with that name, the largest */
-            site = fc_town_find(fc_span_str(item), NULL).country;
+            site = fc_town_find(fc_span_str(item), nullptr).country;
         const bool is_code = strcspn(item, "-") == 2 && item[2];
         if (!site && is_code)
             site = fc_sheet_site_of_location(model, fc_sheet_copy_text(model, fc_span(item, 2)));
@@ -167,10 +167,10 @@ static void add_place_countries(struct fc_sheet_model *model, struct fc_sheet_co
 static const char *find_unstated_place(struct fc_sheet_reading *reading, const char *text)
 {
     struct fc_sheet_model *model = &reading->model;
-    struct fc_sheet_countries found = {0}, stated = {0};
+    struct fc_sheet_countries found = {}, stated = {};
     add_place_countries(model, &found, text);
     if (found.count == 0)
-        return NULL;
+        return nullptr;
     for (const struct fc_sheet_text *cell = fc_sheet_render_entry(model); cell; cell = cell->next)
         if (fc_sheet_states_countries(cell->field))
             add_cell_countries(model, &stated, cell->text, true);
@@ -178,7 +178,7 @@ static const char *find_unstated_place(struct fc_sheet_reading *reading, const c
     for (size_t i = 0; i < found.count; i++)
         if (!fc_sheet_has_country(&stated, found.codes[i]))
             return found.codes[i];
-    return NULL;
+    return nullptr;
 }
 
 /* In a sheet of machines, a place may be a site. In an export, "Place" is known not to be one. */
@@ -231,7 +231,7 @@ static void add_listed_markers(struct fc_sheet_reading *reading, enum fc_sheet_f
  * such as a list of new prices, cannot; nor can an export from which the column was deleted. */
 static bool may_remove_markers(const struct fc_sheet_reading *reading, enum fc_sheet_field_id field)
 {
-    const bool is_export = fc_sheet_cells_of(reading, &reading->merged, FC_COL_TOKEN) != NULL;
+    const bool is_export = fc_sheet_cells_of(reading, &reading->merged, FC_COL_TOKEN) != nullptr;
     for (size_t i = 0; i < reading->slot_count; i++) {
         if (!reading->merged.has_column[i])
             continue;
@@ -248,7 +248,7 @@ static void apply_markers(struct fc_sheet_reading *reading, enum fc_sheet_field_
 {
     struct fc_sheet_node *subject = reading->model.subject;
     const char *predicate = fc_sheet_predicate(subject, &fc_sheet_fields[field].property);
-    bool is_present[MARKERS_MAX] = {0}, changed = false;
+    bool is_present[MARKERS_MAX] = {}, changed = false;
     add_listed_markers(reading, field, &wanted);
     for (struct fc_sheet_statement *each = fc_sheet_find_statement(subject->first, predicate); each;
          each = fc_sheet_find_statement(each->next, predicate)) {
@@ -276,8 +276,8 @@ static void apply_markers(struct fc_sheet_reading *reading, enum fc_sheet_field_
 
 void fc_sheet_mark_unread_columns(struct fc_sheet_reading *reading)
 {
-    struct markers markers = {0};
-    struct stated stated = {0};
+    struct markers markers = {};
+    struct stated stated = {};
     for (size_t i = 0; i < reading->row_count; i++)
         add_row_markers(reading, reading->rows[i].index, &stated, &markers);
     add_place_markers(reading, &markers);

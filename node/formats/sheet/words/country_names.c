@@ -11,7 +11,7 @@ enum { COUNTRY_BYTES = 64 };
 const char *fc_sheet_find_country(struct fc_span text)
 {
     if (text.len == 0)
-        return NULL;
+        return nullptr;
     const char *code = fc_country_of_site(text);
     if (code)
         return code;
@@ -27,7 +27,7 @@ const char *fc_sheet_find_country(struct fc_span text)
         return code;
     if (fc_service_word_is(text, "EU"))
         return "EU";
-    return fc_service_word_is(text, "EEA") ? "EEA" : NULL;
+    return fc_service_word_is(text, "EEA") ? "EEA" : nullptr;
 }
 
 bool fc_sheet_has_country(const struct fc_sheet_countries *set, const char *code)
@@ -43,7 +43,7 @@ static bool add_country(struct fc_sheet_countries *set, struct fc_span text)
     const char *code = fc_sheet_find_country(fc_ascii_strip(text));
     if (code && !fc_sheet_has_country(set, code))
         set->codes[set->count++] = code;
-    return code != NULL;
+    return code != nullptr;
 }
 
 bool fc_sheet_add_countries(struct fc_sheet_countries *set, struct fc_span text)

@@ -214,7 +214,7 @@ static bool normalise_iso(const char *text, char out[FC_LOCAL_BYTES])
 bool fc_local_parse_date(const char *text, bool month_first, const char *language,
                          char out[FC_LOCAL_BYTES])
 {
-    struct date_parts parts = {0};
+    struct date_parts parts = {};
     unsigned date[3];
     char iso[2 * FC_LOCAL_BYTES];
     if (strlen(text) >= FC_LOCAL_BYTES - 1)

@@ -89,7 +89,7 @@ static bool read_scientific(const char *text, struct number *number)
 {
     const char *mark = strpbrk(text, "eE");
     double value;
-    if (!mark || !fc_local_parse_number(text, &value, NULL) || value >= 1e18 ||
+    if (!mark || !fc_local_parse_number(text, &value, nullptr) || value >= 1e18 ||
         (value > 0 && value < 1e-18))
         return false;
     /* Write it out in full, with as many decimals as give FC_LOCAL_PRECISION significant digits. */
@@ -120,10 +120,10 @@ static const char *read_scientific_part(const char *start, struct number *number
     const size_t mantissa_len = strspn(start, "0123456789.,");
     const size_t exponent_len = exponent_length(start + mantissa_len);
     if (exponent_len == 0)
-        return NULL;
+        return nullptr;
     (void)snprintf(text, sizeof text, "%.*s", (int)(mantissa_len + exponent_len), start);
     if (!read_scientific(text, number))
-        return NULL;
+        return nullptr;
     return start + mantissa_len + exponent_len;
 }
 
@@ -204,7 +204,7 @@ bool fc_local_parse_size(const char *text, bool decimal_comma, const char *unit,
     double factor = number.unit.len > 0 ? bytes_per_unit(number.unit)
                                         : fmax(bytes_per_unit(fc_span_str(unit)), 1);
     const char *point = strchr(number.digits, '.');
-    double bytes = round(strtod(number.digits, NULL) * factor);
+    double bytes = round(strtod(number.digits, nullptr) * factor);
     bool is_integer = !point || strcmp(point, ".0") == 0 || strcmp(point, ".00") == 0;
     /* Refuse an unknown unit (factor 0), a fraction of a single byte (factor 1), and more than a
      * double holds exactly. */

@@ -53,7 +53,7 @@ bool fc_local_parse_number(const char *text, double *value, double range[2])
      * 0.5 to allow for floating-point error. */
     if (*exponent && !fc_ascii_digit((uint8_t)exponent[1]))
         tolerance =
-            fmax(tolerance, 0.5000001 * pow(10, strtod(exponent + 1, NULL) - (double)decimals));
+            fmax(tolerance, 0.5000001 * pow(10, strtod(exponent + 1, nullptr) - (double)decimals));
 
     /* Text with more than 15 significant digits cannot have come from such a program. */
     if (significant_digits(text, (size_t)(exponent - text)) > FC_LOCAL_PRECISION)
@@ -83,7 +83,7 @@ const char *fc_local_canonical(const char *text, char out[FC_LOCAL_BYTES])
         const size_t len = strspn(at, digits);
         if (len == 0 || len > 4 || at[len] != (i == 2 ? '\0' : separator))
             return text;
-        parts[iso ? 2 - i : i] = strtoul(at, NULL, 10);
+        parts[iso ? 2 - i : i] = strtoul(at, nullptr, 10);
         at += len + 1;
     }
     const unsigned long day = parts[0], month = parts[1], year = parts[2];
@@ -115,7 +115,7 @@ bool fc_local_is_reformatted(const char *original, const char *text)
     const bool has_leading_zero = text[0] == '0' && fc_ascii_digit((uint8_t)text[1]);
     const bool has_trailing_zero =
         strpbrk(text, ".,") && !strpbrk(text, "eE") && text[len - 1] == '0';
-    if (has_leading_zero || has_trailing_zero || !fc_local_parse_number(original, &value, NULL))
+    if (has_leading_zero || has_trailing_zero || !fc_local_parse_number(original, &value, nullptr))
         return false;
 
     /* Another locale takes the point of 1.125 for a thousands separator, and writes 1125: the same

@@ -26,7 +26,7 @@ bool fc_price_word_is(struct fc_span text, const char *meaning)
     memcpy(key + 1 + len, "|", 2);
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
         if (strcmp(rows[i].meaning, meaning) == 0)
-            return strstr(rows[i].words, key) != NULL;
+            return strstr(rows[i].words, key) != nullptr;
     return false;
 }
 

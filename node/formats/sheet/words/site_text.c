@@ -44,7 +44,7 @@ static struct listing find_town(struct fc_span town, const char *country)
     if (town.len == 0 || town.len > TOWN_BYTES || memchr(town.data, ':', town.len))
         return listing;
     note_country(&listing, fc_town_find(town, country).country);
-    note_country(&listing, fc_town_find(town, NULL).country);
+    note_country(&listing, fc_town_find(town, nullptr).country);
     fc_gazetteer_each_match(town, note_place, &listing);
     return listing;
 }
@@ -84,12 +84,12 @@ static bool looks_like_town(struct fc_span text, const char *country)
 static struct fc_sheet_site site_in(struct fc_span town, const char *country, bool takes_unlisted)
 {
     if (!country || strcmp(country, "EU") == 0 || strcmp(country, "EEA") == 0)
-        return (struct fc_sheet_site){0};
+        return (struct fc_sheet_site){};
     const struct listing listing = find_town(town, country);
     if (listing.is_there ||
         (takes_unlisted && !listing.is_elsewhere && looks_like_town(town, country)))
         return (struct fc_sheet_site){country, town};
-    return (struct fc_sheet_site){0};
+    return (struct fc_sheet_site){};
 }
 
 /* Reads "NAME (INSIDE)". */
@@ -103,7 +103,7 @@ static struct fc_sheet_site read_brackets(struct fc_span name, struct fc_span in
     /* Three letters are usually a site's code, but they are how an export avoids a state's. */
     if (!inner && inside.len == 3 && fc_span_is_made_of(inside, FC_ASCII_UPPER)) {
         inner = fc_country_find(inside);
-        return site_in(name, inner && is_state_code(inner) ? inner : NULL, true);
+        return site_in(name, inner && is_state_code(inner) ? inner : nullptr, true);
     }
     return site_in(name, inner, !inner || inside.len > 2 || !is_state_code(inner));
 }
@@ -138,6 +138,6 @@ bool fc_sheet_names_place(struct fc_span text)
 const char *fc_sheet_code_after_town(struct fc_span town, const char *country)
 {
     const bool is_ambiguous = is_state_code(country) && !find_town(town, country).is_there;
-    const char *alpha3 = is_ambiguous ? fc_country_alpha3(country) : NULL;
+    const char *alpha3 = is_ambiguous ? fc_country_alpha3(country) : nullptr;
     return alpha3 ? alpha3 : country;
 }

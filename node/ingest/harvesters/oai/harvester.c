@@ -20,7 +20,7 @@ static const char *const conventional_paths[] = {"oai?verb=Identify",
                                                  "server/oai/request?verb=Identify",
                                                  "oai/request?verb=Identify",
                                                  "cgi/oai2?verb=Identify",
-                                                 NULL};
+                                                 nullptr};
 
 static bool recognises(const struct fc_source_page *page)
 {
@@ -57,7 +57,7 @@ static enum fc_err report_next_urls(const struct fc_source_page *page, struct fc
 static bool is_immutable(const struct fc_source_page *page)
 {
     struct fc_oai_plan step;
-    return strstr(page->url, "#history") && fc_oai_plan(page, &step, NULL) == FC_OK &&
+    return strstr(page->url, "#history") && fc_oai_plan(page, &step, nullptr) == FC_OK &&
            step.is_immutable;
 }
 
@@ -84,7 +84,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     struct fc_oai_plan step = {.use_records = true};
     struct reader reader = {catalogue, &step.request, 0};
     struct fc_oai_response response = {.ctx = &reader, .record = store_record};
-    struct fc_error parse_error = {0};
+    struct fc_error parse_error = {};
     enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
     fc_oai_request_read(page->url, &step.request);
     const bool has_token = fc_oai_parameter(page->url, "resumptionToken").len > 0;
@@ -128,7 +128,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
 static bool record_url(const char *url, const char *key, char out[FC_FETCH_URL_BYTES])
 {
     size_t base = strcspn(url, "?#");
-    struct fc_buf id = {0};
+    struct fc_buf id = {};
     if (strncmp(key, "oai:", 4) == 0)
         return fc_oai_record_url(url, "oai_dc", key, out);
     bool has_url = strncmp(key, url, base) == 0 && key[base] == '#' &&
@@ -150,8 +150,8 @@ static bool is_gone(const struct fc_source_page *page)
 {
     bool deleted = false;
     struct fc_oai_response response = {.ctx = &deleted, .record = get_deleted_flag};
-    struct fc_rdf_diagnostics diagnostics = {0};
-    struct fc_error error = {0};
+    struct fc_rdf_diagnostics diagnostics = {};
+    struct fc_error error = {};
     bool valid = recognises(page) &&
                  fc_oai_response_read(page->body, &response, &diagnostics, &error) == FC_OK;
     fc_rdf_diagnostics_finish(&diagnostics);
@@ -163,8 +163,8 @@ static bool is_live(const struct fc_source_page *page)
 {
     bool deleted = true;
     struct fc_oai_response response = {.ctx = &deleted, .record = get_deleted_flag};
-    struct fc_rdf_diagnostics diagnostics = {0};
-    struct fc_error error = {0};
+    struct fc_rdf_diagnostics diagnostics = {};
+    struct fc_error error = {};
     bool valid = recognises(page) &&
                  fc_oai_response_read(page->body, &response, &diagnostics, &error) == FC_OK;
     fc_rdf_diagnostics_finish(&diagnostics);

@@ -48,7 +48,7 @@ static enum fc_err put_version(struct fc_rdf *rdf, const struct fc_oai_request *
     uint8_t tags[] = {record->deleted ? DELETED : LIVE,
                       request->from[0] ? LIST_OF_CHANGES : COMPLETE_LIST};
     struct fc_span content = record->metadata;
-    struct fc_buf version = {0};
+    struct fc_buf version = {};
     if (record->problem) {
         tags[0] = UNUSABLE;
         content = fc_span_str(record->problem);
@@ -77,7 +77,7 @@ static enum fc_err put_version(struct fc_rdf *rdf, const struct fc_oai_request *
 enum fc_err fc_oai_history_add(struct fc_catalogue *catalogue, const struct fc_oai_request *request,
                                const struct fc_oai_record *record, uint64_t number)
 {
-    struct fc_buf key = {0};
+    struct fc_buf key = {};
     char fallback_id[FC_OAI_TEXT_BYTES];
     struct fc_span token = fc_oai_parameter(request->url, "resumptionToken");
     /* A record without an identifier is named after its position. */
@@ -110,7 +110,7 @@ struct conversion {
 static enum fc_err add_pieces(const struct conversion *conversion, const char *key, const char *url,
                               const char *ids)
 {
-    struct fc_buf metadata = {0};
+    struct fc_buf metadata = {};
     for (char *end; *ids; ids = end) {
         fc_rdf_id id = (fc_rdf_id)strtoul(ids, &end, 10);
         struct fc_span piece = fc_rdf_term(conversion->history, id).text;
@@ -189,7 +189,7 @@ enum fc_err fc_oai_history_convert(struct fc_catalogue *catalogue)
 {
     struct fc_rdf *history = catalogue->rdf;
     enum fc_err err = FC_OK;
-    catalogue->rdf = NULL;
+    catalogue->rdf = nullptr;
     if (history) {
         fc_rdf_sort(history);
         check_total(&catalogue->inventory, history);

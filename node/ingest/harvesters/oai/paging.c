@@ -176,7 +176,7 @@ static enum fc_err follow_sets(struct planner *planner)
  * once. */
 static enum fc_err retry_with_workaround(struct planner *planner, struct fc_span token)
 {
-    struct fc_buf decoded = {0};
+    struct fc_buf decoded = {};
     if (token.len > 0 && !planner->next.repeats_arguments)
         planner->next.repeats_arguments = true;
     else if (token.len == 0 && !planner->next.needs_time && planner->next.from[0])
@@ -319,7 +319,7 @@ static enum fc_err plan_next_request(struct planner *planner)
 
 static void decode_set(struct fc_oai_plan *step)
 {
-    struct fc_buf decoded = {0};
+    struct fc_buf decoded = {};
     struct fc_span set = fc_oai_parameter(step->request.selection, "set");
     if (set.len > 0 && fc_percent_decode(set, true, &decoded) == FC_OK)
         set = fc_buf_span(&decoded);
@@ -331,8 +331,8 @@ enum fc_err fc_oai_plan(const struct fc_source_page *page, struct fc_oai_plan *s
                         struct fc_error *error)
 {
     struct planner planner = {.step = step, .error = error};
-    struct fc_rdf_diagnostics diagnostics = {0};
-    struct fc_error parse_error = {0};
+    struct fc_rdf_diagnostics diagnostics = {};
+    struct fc_error parse_error = {};
     memset(step, 0, sizeof *step);
     if (!fc_oai_is_response(page->body)) {
         return fc_error_set(
@@ -346,7 +346,7 @@ enum fc_err fc_oai_plan(const struct fc_source_page *page, struct fc_oai_plan *s
     planner.next = step->request;
     step->response.wanted_set = step->set;
     step->response.ctx = &planner;
-    step->response.record = step->request.fallback_formats[0] ? add_to_sample : NULL;
+    step->response.record = step->request.fallback_formats[0] ? add_to_sample : nullptr;
     enum fc_err err = fc_oai_response_read(page->body, &step->response, &diagnostics, &parse_error);
     if (err == FC_E_FORMAT) {
         fc_error_set(error, err, "not a valid OAI-PMH response: line %u: %s", parse_error.line,
@@ -354,7 +354,7 @@ enum fc_err fc_oai_plan(const struct fc_source_page *page, struct fc_oai_plan *s
     }
     if (err == FC_OK)
         err = plan_next_request(&planner);
-    step->response.ctx = NULL;
+    step->response.ctx = nullptr;
     fc_rdf_diagnostics_finish(&diagnostics);
     fc_catalogue_finish(&planner.sample);
     return err;

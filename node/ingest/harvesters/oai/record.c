@@ -42,7 +42,7 @@ void fc_oai_record_skip(struct fc_catalogue *catalogue, const char *key, const c
      * an entry, prevents the deletion of entries that were made from it earlier. */
     (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span_str(key),
                                  fc_span_str(text));
-    fc_inventory_record(&catalogue->inventory, key, NULL);
+    fc_inventory_record(&catalogue->inventory, key, nullptr);
 }
 
 /* -- RDF --------------------------------------------------------------------------------------- */
@@ -60,7 +60,7 @@ static void list_entries(struct fc_inventory *inventory, const char *key, const 
             fc_inventory_record(inventory, key, (const char *)subject.text.data);
     }
     if (inventory->records.count == before)
-        fc_inventory_record(inventory, key, NULL);
+        fc_inventory_record(inventory, key, nullptr);
 }
 
 /* Parses the record separately first, so that an invalid one cannot corrupt the shared graph. */
@@ -68,7 +68,7 @@ static enum fc_err add_rdf(struct fc_catalogue *catalogue, const char *key, stru
                            struct fc_error *error)
 {
     struct fc_catalogue scratch = {.contexts = catalogue->contexts};
-    enum fc_err err = fc_catalogue_add(&scratch, key, FC_RDF_XML, metadata, NULL, error);
+    enum fc_err err = fc_catalogue_add(&scratch, key, FC_RDF_XML, metadata, nullptr, error);
     if (err == FC_OK) {
         fc_rdf_sort(scratch.rdf);
         list_entries(&catalogue->inventory, key, scratch.rdf);
@@ -77,7 +77,7 @@ static enum fc_err add_rdf(struct fc_catalogue *catalogue, const char *key, stru
     /* A record that exceeds a limit by itself counts as unreadable, so that the harvest goes on. */
     if (err != FC_OK)
         return err == FC_E_BOUND ? FC_E_FORMAT : err;
-    return fc_catalogue_add(catalogue, key, FC_RDF_XML, metadata, NULL, error);
+    return fc_catalogue_add(catalogue, key, FC_RDF_XML, metadata, nullptr, error);
 }
 
 /* -- any format -------------------------------------------------------------------------------- */
@@ -109,7 +109,7 @@ enum fc_err fc_oai_record_add(struct fc_catalogue *catalogue, const char *key, c
                               struct fc_span metadata)
 {
     fc_rdf_id id;
-    struct fc_error error = {0};
+    struct fc_error error = {};
     enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
     if (err == FC_OK)
         err = fc_rdf_intern_iri(catalogue->rdf, key, &id);

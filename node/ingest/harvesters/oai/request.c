@@ -81,15 +81,15 @@ void fc_oai_request_read(const char *url, struct fc_oai_request *request)
             memcpy(fields[i].out, fragment + 1, len); /* the rest is zero */
         fragment = strchr(fragment + 1, ',');
     }
-    request->repeats_arguments = strchr(quirks, 'r') != NULL;
-    request->needs_time = strchr(quirks, 's') != NULL;
+    request->repeats_arguments = strchr(quirks, 'r') != nullptr;
+    request->needs_time = strchr(quirks, 's') != nullptr;
 }
 
 /* Writes the URL without the protocol's own arguments, and then the verb. */
 static void put_base(struct fc_buf *out, const char *url, const char *verb)
 {
     static const char *const protocol_arguments[] = {
-        "verb", "metadataPrefix", "set", "from", "until", "resumptionToken", "identifier", NULL};
+        "verb", "metadataPrefix", "set", "from", "until", "resumptionToken", "identifier", nullptr};
     struct fc_span query = fc_url_query(url);
     fc_buf_append(out, url, (size_t)((const char *)query.data - url));
     fc_buf_text(out, "?");
@@ -149,7 +149,7 @@ static bool finish_url(struct fc_buf *url, char out[FC_FETCH_URL_BYTES])
 bool fc_oai_request_url(const struct fc_oai_request *request, const char *verb, const char *token,
                         char out[FC_FETCH_URL_BYTES])
 {
-    struct fc_buf url = {0};
+    struct fc_buf url = {};
     put_base(&url, request->url, verb);
     if (strcmp(verb, "ListRecords") == 0 && (!token[0] || request->repeats_arguments))
         put_list_arguments(&url, request);
@@ -164,7 +164,7 @@ bool fc_oai_request_url(const struct fc_oai_request *request, const char *verb, 
 bool fc_oai_record_url(const char *url, const char *format, const char *id,
                        char out[FC_FETCH_URL_BYTES])
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     put_base(&text, url, "GetRecord&metadataPrefix=");
     fc_buf_text(&text, format);
     fc_buf_text(&text, "&identifier=");

@@ -62,7 +62,7 @@ static void copy_trimmed(char *out, size_t size, struct fc_span text)
 static enum fc_err push_namespaces(struct parser *parser, const char **attributes)
 {
     for (; attributes[0] && attributes[1]; attributes += 2) {
-        struct declaration declaration = {parser->depth, NULL, strlen(attributes[0])};
+        struct declaration declaration = {parser->depth, nullptr, strlen(attributes[0])};
         if (strncmp(attributes[0], "xmlns", 5) != 0 || strpbrk(attributes[1], "\"<&"))
             continue;
         if (!fc_list_room(parser->declared, parser->declared_count, parser->declared_cap) ||
@@ -164,7 +164,7 @@ static enum fc_err on_start(void *ctx, const char *name, const char **attributes
         parser->deleted = strcmp(fc_xml_attribute_of(attributes, "status", ""), "deleted") == 0;
     } else if (strcmp(local_name, "resumptionToken") == 0) {
         const char *total = fc_xml_attribute_of(attributes, "completeListSize", "");
-        parser->response->total = total[0] != '-' ? strtoull(total, NULL, 10) : 0;
+        parser->response->total = total[0] != '-' ? strtoull(total, nullptr, 10) : 0;
     } else if (parser->depth == 2 && local_name[0] >= 'A' && local_name[0] <= 'Z') {
         /* Of the root's children, only the verb's element begins with a capital letter. */
         copy_trimmed(parser->response->verb, sizeof parser->response->verb,
@@ -230,7 +230,7 @@ static void store_text(struct parser *parser, const char *local_name)
 /* Some servers send Dublin Core elements without their container. */
 static enum fc_err wrap_document(struct parser *parser)
 {
-    struct fc_buf wrapped = {0};
+    struct fc_buf wrapped = {};
     fc_buf_append(&wrapped, "<dc>", 4);
     fc_buf_append(&wrapped, parser->document.data, parser->document.len);
     fc_buf_append(&wrapped, "</dc>", 5);
@@ -345,9 +345,9 @@ static enum fc_err parse(struct fc_span bytes, struct fc_oai_response *response,
  * has reported them. */
 static enum fc_err parse_salvaged(struct fc_span bytes, struct fc_oai_response *response)
 {
-    struct fc_buf salvaged = {0};
-    struct fc_rdf_diagnostics diagnostics = {0};
-    struct fc_error error = {0};
+    struct fc_buf salvaged = {};
+    struct fc_rdf_diagnostics diagnostics = {};
+    struct fc_error error = {};
     enum fc_err err = fc_oai_salvage(bytes, &salvaged);
     if (err == FC_OK)
         err = parse(fc_buf_span(&salvaged), response, &diagnostics, &error);
@@ -359,7 +359,7 @@ static enum fc_err parse_salvaged(struct fc_span bytes, struct fc_oai_response *
 enum fc_err fc_oai_response_read(struct fc_span bytes, struct fc_oai_response *response,
                                  struct fc_rdf_diagnostics *diagnostics, struct fc_error *error)
 {
-    struct fc_spill_text converted = {0};
+    struct fc_spill_text converted = {};
     enum fc_err err = bytes.len > 0 ? fc_xml_text_from_latin(bytes, &converted) : FC_OK;
     if (converted.len > 0)
         bytes = fc_spill_text_span(&converted);

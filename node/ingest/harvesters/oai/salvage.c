@@ -47,7 +47,7 @@ static const uint8_t *after_tag(const uint8_t *at, const uint8_t *end)
 /* The position after the last such tag; NULL if there is none. */
 static const uint8_t *after_last(const uint8_t *at, const uint8_t *end, const char *name)
 {
-    const uint8_t *after = NULL;
+    const uint8_t *after = nullptr;
     for (at = find_tag(at, end, name); at < end; at = find_tag(after, end, name))
         after = after_tag(at, end);
     return after;
@@ -58,7 +58,7 @@ static const uint8_t *after_last(const uint8_t *at, const uint8_t *end, const ch
 static const uint8_t *find_record(const uint8_t *at, const uint8_t *end)
 {
     for (at = find_tag(at, end, "record"); at < end; at = find_tag(at + 1, end, "record")) {
-        const uint8_t *child = find_tag(at + 1, end, NULL);
+        const uint8_t *child = find_tag(at + 1, end, nullptr);
         if (child < end && is_tag(child, end, "header"))
             break;
     }
@@ -67,8 +67,8 @@ static const uint8_t *find_record(const uint8_t *at, const uint8_t *end)
 
 static bool is_well_formed(struct fc_span element, struct fc_error *error)
 {
-    struct fc_rdf_diagnostics diagnostics = {0};
-    enum fc_err err = fc_xml_events_read(element, NULL, &diagnostics, error);
+    struct fc_rdf_diagnostics diagnostics = {};
+    enum fc_err err = fc_xml_events_read(element, nullptr, &diagnostics, error);
     fc_rdf_diagnostics_finish(&diagnostics);
     return err == FC_OK;
 }
@@ -88,7 +88,7 @@ static void put_without_declarations(struct fc_buf *out, const uint8_t *at, cons
 /* Appends a record. If it is not well-formed, appends only its header and the reason instead. */
 static void put_record(struct fc_buf *out, const uint8_t *at, const uint8_t *end)
 {
-    struct fc_error error = {0};
+    struct fc_error error = {};
     size_t start = out->len;
     put_without_declarations(out, at, end);
     if (out->failed || is_well_formed(fc_span(out->data + start, out->len - start), &error))

@@ -44,13 +44,13 @@ static bool fetch_page(const struct fc_crawl_setup *source, struct fc_fetch *fet
     const struct fc_oai_request base = {.url = source->url};
     const struct fc_fetch_request request = {.url = url};
     struct fc_fetch_head head;
-    struct fc_buf body = {0};
-    struct fc_rdf_diagnostics diagnostics = {0};
-    struct fc_error error = {0};
+    struct fc_buf body = {};
+    struct fc_rdf_diagnostics diagnostics = {};
+    struct fc_error error = {};
     unsigned status = 0;
     bool ok = fc_oai_request_url(&base, "ListSets", response->token, url) &&
               fc_credential_fetch(source->credential, source->url, fetch, &request, &body, &head,
-                                  &status, NULL) == FC_OK;
+                                  &status, nullptr) == FC_OK;
     *response = (struct fc_oai_response){.ctx = sets, .set = add_set};
     ok = ok && status == 200 &&
          fc_oai_response_read(fc_buf_span(&body), response, &diagnostics, &error) == FC_OK;
@@ -66,7 +66,7 @@ void fc_oai_sets_fetch(const struct fc_crawl_setup *source, struct fc_oai_sets *
                                          .accept = fc_crawl_accept_header,
                                          .public_only = !source->any_address};
     struct fc_oai_response response = {.records = 0};
-    struct fc_fetch *fetch = NULL;
+    struct fc_fetch *fetch = nullptr;
     if (source->harvester != &fc_oai_harvester || fc_fetch_create(&setup, &fetch) != FC_OK)
         return;
     for (unsigned page = 0; page == 0 || (sets->more && page < PAGES); page++) {

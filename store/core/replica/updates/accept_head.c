@@ -75,7 +75,7 @@ static enum fc_err find_rival(struct fc_replica *replica, const struct fc_record
 static enum fc_err contested_or(struct fc_replica *replica, const struct fc_record *record,
                                 const struct fc_head *head, enum fc_err otherwise)
 {
-    struct fc_buf rival = {0};
+    struct fc_buf rival = {};
     enum fc_err err = find_rival(replica, record, head, &rival);
     fc_buf_finish(&rival);
     if (err == FC_OK)
@@ -170,7 +170,7 @@ enum fc_err fc_replica_judge(struct fc_replica *replica, const struct fc_record 
     enum fc_err err = fc_replica_row_get(replica, &head->participant, &held);
     if (err != FC_OK && err != FC_E_MISSING)
         return err;
-    const struct fc_replica_row *row = err == FC_OK ? &held : NULL;
+    const struct fc_replica_row *row = err == FC_OK ? &held : nullptr;
     enum fc_err verdict = fc_ledger_judge(replica->ledger, head, key);
     if (row && !row->feed.damaged && fc_hash_eq(&row->feed.head_hash, &record->hash))
         return FC_E_KNOWN;
@@ -219,7 +219,7 @@ enum fc_err fc_replica_contest(struct fc_replica *replica, const struct fc_recor
 {
     assert(replica->txn);
     struct fc_head head;
-    struct fc_buf rival = {0}, evidence = {0};
+    struct fc_buf rival = {}, evidence = {};
     enum fc_err err = record->type == FC_RECORD_HEAD ? fc_head_parse(record, &head) : FC_E_ARG;
     if (err == FC_OK)
         err = find_rival(replica, record, &head, &rival);

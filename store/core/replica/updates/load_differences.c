@@ -4,7 +4,7 @@
 
 enum fc_err fc_load_differences(const struct fc_load *load, fc_difference_visitor *visit, void *ctx)
 {
-    struct fc_buf hold = {0};
+    struct fc_buf hold = {};
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < load->item_count && err == FC_OK; i++) {
         const struct fc_load_item *item = &load->items[i];

@@ -78,7 +78,7 @@ static enum fc_err list_differences(const struct fc_load *load, uint32_t generat
         if (err == FC_OK)
             err = append_difference(load, &old, item, list);
         else if (err == FC_E_MISSING)
-            err = append_difference(load, NULL, item, list);
+            err = append_difference(load, nullptr, item, list);
         if (err != FC_OK)
             return err;
     }

@@ -74,11 +74,11 @@ static bool add_job(struct fc_precheck *list, struct job job)
 static struct fc_precheck *start_jobs(struct fc_replica *replica, struct fc_precheck *list,
                                       bool usable)
 {
-    list->pool = usable ? fc_workers_call(replica, list->count) : NULL;
-    struct fc_precheck *precheck = list->pool ? malloc(sizeof *precheck) : NULL;
+    list->pool = usable ? fc_workers_call(replica, list->count) : nullptr;
+    struct fc_precheck *precheck = list->pool ? malloc(sizeof *precheck) : nullptr;
     if (!precheck) {
         free(list->jobs);
-        return NULL;
+        return nullptr;
     }
     *precheck = *list;
     submit_jobs(precheck);
@@ -87,15 +87,15 @@ static struct fc_precheck *start_jobs(struct fc_replica *replica, struct fc_prec
 
 struct fc_precheck *fc_precheck_begin(const struct fc_change *change, struct fc_ops ops)
 {
-    struct fc_precheck list = {0};
+    struct fc_precheck list = {};
     struct fc_op op;
     /* Do not build the list if no thread pool would be used for this many documents. */
-    bool usable = fc_workers_call(change->replica, change->content_count) != NULL;
+    bool usable = fc_workers_call(change->replica, change->content_count) != nullptr;
     while (usable && fc_ops_next(&ops, &op)) {
         const struct fc_content *content =
             op.kind == FC_OP_PUT
                 ? fc_contents_find(change->contents, change->content_count, &op.key_hash)
-                : NULL;
+                : nullptr;
         if (content)
             usable = add_job(&list, (struct job){.content = *content,
                                                  .size = op.size,
@@ -108,7 +108,7 @@ struct fc_precheck *fc_precheck_begin(const struct fc_change *change, struct fc_
 struct fc_precheck *fc_precheck_begin_block(struct fc_replica *replica, struct fc_span items,
                                             struct fc_span frames)
 {
-    struct fc_precheck list = {0};
+    struct fc_precheck list = {};
     struct fc_unpack in;
     struct fc_item item;
     struct fc_span frame;

@@ -5,9 +5,9 @@ enum { WAITING_BYTES_MAX = 32 * 1024 * 1024 };
 
 static void *create_codec(void *ctx)
 {
-    struct fc_codec *codec = NULL;
+    struct fc_codec *codec = nullptr;
     (void)ctx;
-    return fc_codec_create(&codec) == FC_OK ? codec : NULL;
+    return fc_codec_create(&codec) == FC_OK ? codec : nullptr;
 }
 
 static void destroy_codec(void *ctx, void *codec)
@@ -37,7 +37,7 @@ struct fc_thread_pool *fc_workers_call(struct fc_replica *replica, size_t jobs)
                                              .work = run_job};
     struct fc_thread_pool *pool = replica->worker_pool.data;
     if (jobs < FC_WORKERS_JOBS_MIN || replica->alone)
-        return NULL;
+        return nullptr;
     if (!pool && fc_thread_pool_create(&plan, &pool) == FC_OK)
         replica->worker_pool = (struct fc_replica_guest){pool, destroy_pool};
     return pool;

@@ -23,7 +23,7 @@ static struct fc_word first_word(struct fc_span name)
 {
     struct fc_word_reader reader = fc_word_reader(name);
     struct fc_word word;
-    return fc_word_next(&reader, &word) ? word : (struct fc_word){0};
+    return fc_word_next(&reader, &word) ? word : (struct fc_word){};
 }
 
 static uint64_t hash_of(const struct fc_word *word)

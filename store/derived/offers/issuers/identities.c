@@ -26,7 +26,7 @@ static char to_lower(uint8_t c)
 /* People write "VAT FR 12 345678901" and "siren: 424.761.419". */
 static bool normalise_number(struct fc_span text, char *out)
 {
-    static const char *const kinds[] = {"vat", "lei", "siren", "uei", NULL};
+    static const char *const kinds[] = {"vat", "lei", "siren", "uei", nullptr};
     const char *const *kind = kinds;
     while (*kind && !fc_ascii_begins(text, *kind))
         kind++;
@@ -96,13 +96,13 @@ const struct fc_member_identity *fc_identities_of(const struct fc_identities *id
 {
     const uint32_t *index = fc_hash_map_get(&identities->by_participant,
                                             fc_span(participant->b, sizeof participant->b));
-    return index && *index < identities->count ? &identities->items[*index] : NULL;
+    return index && *index < identities->count ? &identities->items[*index] : nullptr;
 }
 
 static const struct fc_hash *member_at(const struct fc_identities *identities,
                                        const uint32_t *index)
 {
-    return index && *index < identities->count ? &identities->items[*index].participant : NULL;
+    return index && *index < identities->count ? &identities->items[*index].participant : nullptr;
 }
 
 const struct fc_hash *fc_identities_owner(const struct fc_identities *identities,
@@ -115,9 +115,9 @@ const struct fc_hash *fc_identities_owner_of_iri(const struct fc_identities *ide
                                                  const char *iri)
 {
     char domain[FC_IDENTITY_VALUE_BYTES];
-    const uint32_t *index = NULL;
+    const uint32_t *index = nullptr;
     if (identities->count == 0)
-        return NULL;
+        return nullptr;
     if (strncmp(iri, "did:", 4) == 0)
         index = fc_hash_map_get(&identities->by_value, fc_span(iri, strcspn(iri, "/?#")));
     if (index || !normalise_domain(fc_url_host(fc_span_str(iri)), domain))
@@ -155,7 +155,7 @@ void fc_identities_finish(struct fc_identities *identities)
     fc_hash_map_finish(&identities->by_participant);
     fc_hash_map_finish(&identities->by_value);
     fc_arena_finish(&identities->arena);
-    *identities = (struct fc_identities){0};
+    *identities = (struct fc_identities){};
 }
 
 void fc_member_identity_write(const struct fc_member_identity *identity, struct fc_buf *out)
@@ -203,12 +203,12 @@ static enum fc_err read_values(const struct fc_json_view *list, enum fc_identity
 static enum fc_err read_identity(const struct fc_json_view *json, struct fc_identities *identities,
                                  struct fc_error *error)
 {
-    static const char *const known[] = {"participant", "numbers", "domains", "dids", NULL};
+    static const char *const known[] = {"participant", "numbers", "domains", "dids", nullptr};
     static const char *const examples[] = {"vat:FR12345678901", "example.eu", "did:web:example.eu"};
     struct fc_member_identity *out = &identities->items[identities->count];
     const struct fc_span id = fc_span(out->participant.b, sizeof out->participant.b);
     const unsigned number = identities->count + 1;
-    *out = (struct fc_member_identity){0};
+    *out = (struct fc_member_identity){};
     enum fc_err err = fc_trust_item_check(json, known, "identity", number, error);
     if (err != FC_OK)
         return err;
@@ -233,8 +233,8 @@ static enum fc_err read_identity(const struct fc_json_view *json, struct fc_iden
 enum fc_err fc_identities_parse(struct fc_span data, struct fc_identities *out,
                                 struct fc_error *error)
 {
-    static const char *const members[] = {"version", FC_IDENTITIES_SECTION, NULL};
-    const struct fc_json_view *root = NULL;
+    static const char *const members[] = {"version", FC_IDENTITIES_SECTION, nullptr};
+    const struct fc_json_view *root = nullptr;
     *out = (struct fc_identities){.state = FC_ISSUERS_MALFORMED};
     enum fc_err err =
         fc_trust_section_parse(&out->arena, data, members, FC_IDENTITIES_MAX, &root, error);
@@ -271,7 +271,7 @@ static enum fc_err take_version(void *ctx, const struct fc_trust_version *versio
 {
     struct fc_identities *identities = ctx, read = {.state = version->state};
     const enum fc_err err =
-        read.state == FC_ISSUERS_READY ? fc_identities_parse(version->data, &read, NULL) : FC_OK;
+        read.state == FC_ISSUERS_READY ? fc_identities_parse(version->data, &read, nullptr) : FC_OK;
     if (!version->is_later) {
         *identities = read;
         return err == FC_E_NOMEM ? err : FC_OK;

@@ -7,7 +7,7 @@
 void fc_issuers_finish(struct fc_issuers *issuers)
 {
     fc_arena_finish(&issuers->arena);
-    *issuers = (struct fc_issuers){0};
+    *issuers = (struct fc_issuers){};
 }
 
 const struct fc_issuer *fc_issuers_find(const struct fc_issuers *issuers, const char *id)
@@ -15,7 +15,7 @@ const struct fc_issuer *fc_issuers_find(const struct fc_issuers *issuers, const 
     for (uint32_t i = 0; id && i < issuers->count; i++)
         if (strcmp(issuers->items[i].id, id) == 0)
             return &issuers->items[i];
-    return NULL;
+    return nullptr;
 }
 
 static bool lists_scheme(const struct fc_issuer *issuer, const char *code)
@@ -73,7 +73,7 @@ bool fc_issuer_may_attest(const struct fc_issuer *issuer, const struct fc_code *
  * not a supported public key. */
 static bool write_key(const struct fc_json_view *jwk, struct fc_buf *out)
 {
-    static const char *const types[] = {"OKP", "EC", "RSA", NULL};
+    static const char *const types[] = {"OKP", "EC", "RSA", nullptr};
     static const char *const members[][5] = {
         {"crv", "kty", "x"}, {"crv", "kty", "x", "y"}, {"e", "kty", "n"}};
     const char *type = fc_json_view_text(fc_json_view_get(jwk, "kty"));
@@ -95,7 +95,7 @@ static bool write_key(const struct fc_json_view *jwk, struct fc_buf *out)
 enum fc_err fc_issuer_key_fingerprint(const struct fc_json_view *jwk,
                                       char out[FC_KEY_FINGERPRINT_BYTES])
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     enum fc_err err = write_key(jwk, &text) ? fc_buf_check(&text) : FC_E_FORMAT;
     if (err == FC_OK) {
         const struct fc_hash hash = fc_sha256(fc_buf_span(&text));
@@ -173,7 +173,7 @@ size_t fc_issuers_write(const struct fc_issuer *issuers, uint32_t count, struct 
  * Returns false if neither is valid. */
 static bool read_identity(const struct fc_json_view *json, struct fc_issuer *out)
 {
-    out->is_participant = fc_json_view_get(json, "participant") != NULL;
+    out->is_participant = fc_json_view_get(json, "participant") != nullptr;
     if (out->is_participant) {
         out->id = fc_trust_item_participant(json, &out->participant);
         return out->id && !fc_json_view_get(json, "id") && !fc_json_view_get(json, "keys");
@@ -220,7 +220,7 @@ static enum fc_err read_keys(const struct fc_json_view *list, const struct fc_js
 static enum fc_err read_issuer(const struct fc_json_view *json, const struct fc_json_view *keys,
                                struct fc_issuers *issuers, struct fc_error *error)
 {
-    static const char *const known[] = {"name", "id", "participant", "schemes", "keys", NULL};
+    static const char *const known[] = {"name", "id", "participant", "schemes", "keys", nullptr};
     struct fc_issuer *out = &issuers->items[issuers->count];
     const unsigned number = issuers->count + 1;
     *out = (struct fc_issuer){.name = fc_trust_item_text(json, "name", FC_ISSUER_NAME_BYTES_MAX)};
@@ -264,9 +264,9 @@ static enum fc_err read_section(const struct fc_json_view *root, struct fc_issue
 
 enum fc_err fc_issuers_parse(struct fc_span data, struct fc_issuers *out, struct fc_error *error)
 {
-    static const char *const members[] = {"version", FC_ISSUERS_SECTION, "keys", NULL};
-    const struct fc_json_view *root = NULL;
-    *out = (struct fc_issuers){0};
+    static const char *const members[] = {"version", FC_ISSUERS_SECTION, "keys", nullptr};
+    const struct fc_json_view *root = nullptr;
+    *out = (struct fc_issuers){};
     enum fc_err err =
         fc_trust_section_parse(&out->arena, data, members, FC_ISSUERS_MAX, &root, error);
     if (err == FC_OK)
@@ -316,7 +316,7 @@ static enum fc_err take_version(void *ctx, const struct fc_trust_version *versio
 {
     struct fc_issuers *issuers = ctx, read = {.state = version->state};
     const enum fc_err err =
-        read.state == FC_ISSUERS_READY ? fc_issuers_parse(version->data, &read, NULL) : FC_OK;
+        read.state == FC_ISSUERS_READY ? fc_issuers_parse(version->data, &read, nullptr) : FC_OK;
     if (version->is_later) {
         narrow_issuers(issuers, &read);
         fc_issuers_finish(&read);
@@ -328,6 +328,6 @@ static enum fc_err take_version(void *ctx, const struct fc_trust_version *versio
 
 enum fc_err fc_issuers_in_force(struct fc_replica *replica, struct fc_issuers *out)
 {
-    *out = (struct fc_issuers){0};
+    *out = (struct fc_issuers){};
     return fc_trust_section_each(replica, FC_ISSUERS_SECTION, take_version, out);
 }

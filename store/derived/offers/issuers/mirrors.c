@@ -5,7 +5,7 @@
 void fc_mirrors_finish(struct fc_mirrors *mirrors)
 {
     fc_arena_finish(&mirrors->arena);
-    *mirrors = (struct fc_mirrors){0};
+    *mirrors = (struct fc_mirrors){};
 }
 
 const struct fc_mirror *fc_mirrors_find(const struct fc_mirrors *mirrors,
@@ -15,7 +15,7 @@ const struct fc_mirror *fc_mirrors_find(const struct fc_mirrors *mirrors,
         if (fc_hash_eq(&mirrors->items[i].issuer.participant, participant) &&
             strcmp(mirrors->items[i].list_key, list_key) == 0)
             return &mirrors->items[i];
-    return NULL;
+    return nullptr;
 }
 
 void fc_mirror_write(const struct fc_mirror *mirror, struct fc_buf *out)
@@ -60,17 +60,17 @@ static const char *read_members(const struct fc_json_view *json, struct fc_mirro
         return "\"max_age_days\" from 1 to 366";
     out->max_age_days = (uint32_t)fc_json_view_real(days);
     (void)fc_list_key(out->url, out->list_key);
-    return NULL;
+    return nullptr;
 }
 
 static enum fc_err read_mirror(const struct fc_json_view *json, struct fc_mirrors *mirrors,
                                struct fc_error *error)
 {
     static const char *const known[] = {"participant", "name",         "url",
-                                        "schemes",     "max_age_days", NULL};
+                                        "schemes",     "max_age_days", nullptr};
     struct fc_mirror *out = &mirrors->items[mirrors->count];
     const unsigned number = mirrors->count + 1;
-    *out = (struct fc_mirror){0};
+    *out = (struct fc_mirror){};
     const enum fc_err err = fc_trust_item_check(json, known, "mirror", number, error);
     if (err != FC_OK)
         return err;
@@ -85,8 +85,8 @@ static enum fc_err read_mirror(const struct fc_json_view *json, struct fc_mirror
 
 enum fc_err fc_mirrors_parse(struct fc_span data, struct fc_mirrors *out, struct fc_error *error)
 {
-    static const char *const members[] = {"version", FC_MIRRORS_SECTION, NULL};
-    const struct fc_json_view *root = NULL;
+    static const char *const members[] = {"version", FC_MIRRORS_SECTION, nullptr};
+    const struct fc_json_view *root = nullptr;
     *out = (struct fc_mirrors){.state = FC_ISSUERS_MALFORMED};
     enum fc_err err =
         fc_trust_section_parse(&out->arena, data, members, FC_MIRRORS_MAX, &root, error);
@@ -126,7 +126,7 @@ static enum fc_err take_version(void *ctx, const struct fc_trust_version *versio
 {
     struct fc_mirrors *mirrors = ctx, read = {.state = version->state};
     const enum fc_err err =
-        read.state == FC_ISSUERS_READY ? fc_mirrors_parse(version->data, &read, NULL) : FC_OK;
+        read.state == FC_ISSUERS_READY ? fc_mirrors_parse(version->data, &read, nullptr) : FC_OK;
     if (version->is_later) {
         narrow_mirrors(mirrors, &read);
         fc_mirrors_finish(&read);
@@ -138,6 +138,6 @@ static enum fc_err take_version(void *ctx, const struct fc_trust_version *versio
 
 enum fc_err fc_mirrors_in_force(struct fc_replica *replica, struct fc_mirrors *out)
 {
-    *out = (struct fc_mirrors){0};
+    *out = (struct fc_mirrors){};
     return fc_trust_section_each(replica, FC_MIRRORS_SECTION, take_version, out);
 }

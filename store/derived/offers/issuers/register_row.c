@@ -47,12 +47,12 @@ static void write_member(struct fc_buf *out, const char *name, const char *text)
 
 static void write_hash(struct fc_buf *out, const char *name, const struct fc_hash *hash)
 {
-    write_member(out, name, fc_hash_is_zero(hash) ? NULL : fc_hex_of(hash));
+    write_member(out, name, fc_hash_is_zero(hash) ? nullptr : fc_hex_of(hash));
 }
 
 static void write_name(const struct fc_register_row *row, struct fc_buf *out)
 {
-    struct fc_buf name = {0};
+    struct fc_buf name = {};
     const char *subject = row->service ? row->service : row->holder_name;
     fc_buf_format(&name, "%s%s%s", row->scheme->name, subject ? ": " : "", subject ? subject : "");
     fc_buf_text(out, ",\"name\":");
@@ -65,12 +65,12 @@ static void write_name(const struct fc_register_row *row, struct fc_buf *out)
  * category, so that goes into a member which it ignores. */
 static void write_scheme(const struct fc_code *scheme, struct fc_buf *out)
 {
-    static const char *const released[] = {"ens", "cyber-essentials", "eucs", "soc-1", "soc-2",
-                                           NULL};
+    static const char *const released[] = {"ens",  "cyber-essentials", "eucs", "soc-1", "soc-2",
+                                           nullptr};
     const bool is_split =
         fc_scheme_level(scheme) && fc_span_index(fc_span_str(scheme->family), released) < 0;
     write_member(out, "category", is_split ? fc_scheme_without_level(scheme)->code : scheme->code);
-    write_member(out, "level", is_split ? fc_scheme_level(scheme) : NULL);
+    write_member(out, "level", is_split ? fc_scheme_level(scheme) : nullptr);
 }
 
 void fc_register_row_write(const struct fc_register_row *row, struct fc_buf *out)
@@ -162,8 +162,10 @@ static const struct fc_code *read_scheme(const struct fc_json_view *root)
 {
     const char *code = fc_json_view_text(fc_json_view_get(root, "category"));
     const char *level = fc_json_view_text(fc_json_view_get(root, "level"));
-    const struct fc_code *scheme = code ? fc_code_find(FC_CODES_SCHEME, fc_span_str(code)) : NULL;
-    const struct fc_code *with_level = scheme && level ? fc_scheme_with_level(scheme, level) : NULL;
+    const struct fc_code *scheme =
+        code ? fc_code_find(FC_CODES_SCHEME, fc_span_str(code)) : nullptr;
+    const struct fc_code *with_level =
+        scheme && level ? fc_scheme_with_level(scheme, level) : nullptr;
     return with_level ? with_level : scheme;
 }
 
@@ -221,9 +223,9 @@ static bool read_fields(const struct fc_json_view *root, struct fc_register_row 
 enum fc_err fc_register_row_read(const struct fc_entry *entry, struct fc_span document,
                                  struct fc_arena *arena, struct fc_register_row *out)
 {
-    const struct fc_json_view *root = NULL;
-    *out = (struct fc_register_row){0};
-    const enum fc_err err = fc_json_view_load(arena, document, true, &root, NULL);
+    const struct fc_json_view *root = nullptr;
+    *out = (struct fc_register_row){};
+    const enum fc_err err = fc_json_view_load(arena, document, true, &root, nullptr);
     if (err == FC_E_NOMEM)
         return err;
     const bool is_v2 = fc_span_eq(entry->media_type, fc_span_str(FC_REGISTER_V2_MEDIA_TYPE));

@@ -42,7 +42,7 @@ struct reading {
 static enum fc_err read_version(void *ctx, const struct fc_held *rule, uint64_t serial)
 {
     struct reading *reading = ctx;
-    struct fc_buf data = {0};
+    struct fc_buf data = {};
     struct fc_trust_version version = {.state = FC_ISSUERS_MALFORMED,
                                        .is_later = reading->is_later};
     (void)serial;
@@ -95,7 +95,7 @@ static const char *unknown_member(const struct fc_json_view *object, const char 
     for (const struct fc_json_view *member = object->first; member; member = member->next)
         if (!fc_span_is_one_of(member->name, known))
             return (const char *)member->name.data;
-    return NULL;
+    return nullptr;
 }
 
 enum fc_err fc_trust_section_parse(struct fc_arena *arena, struct fc_span data,
@@ -137,7 +137,7 @@ enum fc_err fc_trust_item_check(const struct fc_json_view *item, const char *con
 const char *fc_trust_item_text(const struct fc_json_view *item, const char *name, size_t max)
 {
     const char *text = fc_json_view_text(fc_json_view_get(item, name));
-    return text && text[0] && strlen(text) <= max ? text : NULL;
+    return text && text[0] && strlen(text) <= max ? text : nullptr;
 }
 
 const char *fc_trust_item_participant(const struct fc_json_view *item, struct fc_hash *out)
@@ -145,7 +145,7 @@ const char *fc_trust_item_participant(const struct fc_json_view *item, struct fc
     const char *hex = fc_trust_item_text(item, "participant", 2 * sizeof out->b);
     const bool is_id =
         hex && fc_unhex(hex, out->b, sizeof out->b) == FC_OK && strcmp(hex, fc_hex_of(out)) == 0;
-    return is_id ? hex : NULL;
+    return is_id ? hex : nullptr;
 }
 
 void fc_trust_item_write_texts(struct fc_buf *out, const char *name, const char *const *texts,

@@ -36,7 +36,7 @@ static enum fc_err add_unmerged(struct fc_offer_layer *layer, uint32_t doc, stru
 {
     struct fc_index_generation feed;
     struct fc_terms terms;
-    uint32_t columns[FC_COLUMNS] = {0};
+    uint32_t columns[FC_COLUMNS] = {};
     struct fc_span bytes;
     uint8_t tag;
     enum fc_err err = fc_terms_parse(row, &terms);
@@ -154,7 +154,7 @@ void fc_layer_close(struct fc_offer_layer *layer)
     fc_buf_finish(&layer->unmerged);
     fc_buf_finish(&layer->subjects);
     fc_buf_finish(&layer->scratch);
-    *layer = (struct fc_offer_layer){0};
+    *layer = (struct fc_offer_layer){};
 }
 
 /* -- entries ----------------------------------------------------------------------------------- */
@@ -289,7 +289,7 @@ static enum fc_err read_subject(struct fc_offer_layer *layer, struct column_page
 
 enum fc_err fc_layer_subject(struct fc_offer_layer *layer, uint32_t doc, uint32_t *subject)
 {
-    return read_subject(layer, &(struct column_page){0}, doc, subject);
+    return read_subject(layer, &(struct column_page){}, doc, subject);
 }
 
 static uint32_t find_in_table(const struct fc_hash_table *table, uint32_t subject,
@@ -304,7 +304,7 @@ static uint32_t find_in_table(const struct fc_hash_table *table, uint32_t subjec
 
 static enum fc_err build_subject_table(struct fc_offer_layer *layer, struct feed_subjects *feed)
 {
-    struct column_page page = {0};
+    struct column_page page = {};
     enum fc_err err = fc_hash_table_reserve(&feed->docs, fc_docs_count(feed->visible));
     for (struct fc_doc_walk walk = {.docs = feed->visible};
          err == FC_OK && fc_doc_walk_next(&walk);) {

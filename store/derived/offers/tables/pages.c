@@ -26,7 +26,7 @@ enum fc_err fc_page_get(struct fc_txn *txn, const struct fc_page_table *table, u
     struct fc_span row;
     const enum fc_err err = fc_offer_row_get(txn, key, &row);
     struct fc_page_reader reader = fc_page_reader(fc_index_span(&key), row, table->bits);
-    *record = (struct fc_span){0};
+    *record = (struct fc_span){};
     while (fc_page_next(&reader))
         if (reader.doc == doc)
             *record = reader.record;
@@ -131,7 +131,7 @@ enum fc_err fc_page_writer_flush(struct fc_page_writer *writer, struct fc_index 
 {
     struct change *changes = (struct change *)(void *)writer->changes.data;
     const size_t count = writer->changes.len / sizeof *changes;
-    struct fc_buf row = {0};
+    struct fc_buf row = {};
     enum fc_err err = writer->changes.failed || writer->bytes.failed ? FC_E_NOMEM : FC_OK;
     if (count > 0 && err == FC_OK)
         qsort(changes, count, sizeof *changes, compare_changes);

@@ -173,13 +173,13 @@ static enum fc_err get_attested(const struct fc_periods_query *query,
 {
     /* Without a clock, use the last possible second, which only periods without an end contain. */
     const uint32_t now = query->now_ms > 0 ? seconds_of(query->now_ms) : UINT32_MAX - 1;
-    struct attested *cached = fc_cache_find(query->cache, key), read = {0};
+    struct attested *cached = fc_cache_find(query->cache, key), read = {};
     *out = cached;
     if (cached && cached->from <= now && now < cached->until)
         return FC_OK;
     const enum fc_err err = read_attested(query, table, now, &read);
     cached = err == FC_OK ? fc_cache_add(query->cache, key, sizeof read, fc_docs_bytes(read.docs))
-                          : NULL;
+                          : nullptr;
     if (!cached) {
         finish_attested(&read);
         return err == FC_OK ? FC_E_NOMEM : err;
@@ -193,8 +193,8 @@ static enum fc_err collect_attested(const struct fc_periods_query *query, bool c
                                     const struct fc_code *scheme, struct fc_docs *docs)
 {
     const struct fc_page_table table = table_of(query->of_provider, counted, scheme);
-    const struct attested *attested = NULL;
-    struct fc_buf key = {0};
+    const struct attested *attested = nullptr;
+    struct fc_buf key = {};
     fc_buf_append(&key, table.prefix.b, table.prefix.len);
     fc_buf_append(&key, &query->is_strict, sizeof query->is_strict);
     fc_buf_append(&key, query->doubtful.data, query->doubtful.len);
@@ -229,7 +229,7 @@ static enum fc_err next_scheme(struct fc_kv_cursor *cursor, const struct fc_inde
     enum { AFTER_CODE = 5 }; /* its NUL and the page */
     struct fc_span key, row;
     const enum fc_err err = fc_kv_seek(cursor, fc_index_span(from), &key, &row);
-    *scheme = NULL;
+    *scheme = nullptr;
     if (err != FC_OK || !fc_span_begins(key, fc_span(from->b, prefix_len)))
         return err == FC_E_MISSING ? FC_OK : err;
 
@@ -248,7 +248,7 @@ enum fc_err fc_periods_each(const struct fc_periods_query *query,
 {
     struct fc_index_key from = list_key(query->of_provider, true); /* the counted list */
     const size_t prefix_len = from.len;
-    struct fc_kv_cursor *cursor = NULL;
+    struct fc_kv_cursor *cursor = nullptr;
     enum fc_err err = fc_kv_cursor_open(query->txn, FC_TABLE_INDEX, &cursor);
     while (err == FC_OK) {
         const struct fc_code *scheme;

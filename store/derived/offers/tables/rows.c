@@ -29,7 +29,7 @@ enum fc_err fc_offer_row_get(struct fc_txn *txn, struct fc_index_key key, struct
 {
     const enum fc_err err = fc_index_row_get(txn, &key, row);
     if (err != FC_OK)
-        *row = (struct fc_span){0};
+        *row = (struct fc_span){};
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
@@ -53,7 +53,7 @@ enum fc_err fc_offer_counters_get(struct fc_txn *txn, struct fc_offer_counters *
 {
     struct fc_span row;
     const enum fc_err err = fc_offer_row_get(txn, fc_offer_key(FC_OFFER_ROW_COUNTERS), &row);
-    *out = (struct fc_offer_counters){0};
+    *out = (struct fc_offer_counters){};
     if (row.len == 0)
         return err;
     if (row.len != COUNTERS_BYTES)
@@ -84,7 +84,7 @@ static struct fc_index_key set_key(unsigned set)
 enum fc_err fc_offer_sets_read(struct fc_txn *txn, struct fc_offer_sets *out)
 {
     enum fc_err err = FC_OK;
-    *out = (struct fc_offer_sets){0};
+    *out = (struct fc_offer_sets){};
     for (unsigned set = 0; set < FC_OFFER_SETS && err == FC_OK; set++) {
         const struct fc_index_key prefix = set_key(set);
         out->of[set] = fc_docs_create();
@@ -111,7 +111,7 @@ void fc_offer_sets_finish(struct fc_offer_sets *sets)
 {
     for (unsigned set = 0; set < FC_OFFER_SETS; set++)
         fc_docs_destroy(sets->of[set]);
-    *sets = (struct fc_offer_sets){0};
+    *sets = (struct fc_offer_sets){};
 }
 
 /* Adds the members of `docs` that lie in one chunk to a stored set or, if `add` is false, removes

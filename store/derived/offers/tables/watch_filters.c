@@ -16,7 +16,7 @@ struct filter {
 static struct filter *filter_of(const struct fc_watch_filters *filters, uint32_t section)
 {
     if (section >= filters->sections.len / sizeof(struct filter))
-        return NULL;
+        return nullptr;
     return (struct filter *)(void *)filters->sections.data + section;
 }
 
@@ -54,7 +54,7 @@ void fc_watch_filters_drop(struct fc_watch_filters *filters, uint32_t doc)
     struct filter *filter = filter_of(filters, doc >> FC_WATCH_SECTION_BITS);
     if (filter) {
         free(filter->words);
-        *filter = (struct filter){0};
+        *filter = (struct filter){};
     }
 }
 
@@ -67,7 +67,7 @@ bool fc_watch_filters_has(const struct fc_watch_filters *filters, uint32_t secti
 void fc_watch_filters_set(struct fc_watch_filters *filters, uint32_t section, struct fc_span names)
 {
     while (!filter_of(filters, section) && !filters->sections.failed)
-        fc_buf_append(&filters->sections, &(struct filter){0}, sizeof(struct filter));
+        fc_buf_append(&filters->sections, &(struct filter){}, sizeof(struct filter));
     struct filter *filter = filter_of(filters, section);
     if (!filter)
         return;

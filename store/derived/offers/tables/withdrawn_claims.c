@@ -60,7 +60,7 @@ void fc_withdrawn_claims_pack(struct fc_desc_certificates claims,
 {
     /* Whether another attestation confirms a claim depends on the time, so a search decides that.
      */
-    struct fc_buf list = {0};
+    struct fc_buf list = {};
     for (uint32_t i = 0; i < attestations.count; i++)
         if (fc_attestation_is_withdrawal(&attestations.items[i]))
             fc_buf_append(&list, &attestations.items[i], sizeof attestations.items[i]);

@@ -55,7 +55,7 @@ static struct fc_desc_texts titles_of(struct fc_describer *describer)
 {
     struct fc_desc_objects legal_names =
         fc_desc_objects_of(describer, describer->subject, FC_PROP_LEGAL_NAME);
-    struct fc_desc_list titles = {0};
+    struct fc_desc_list titles = {};
     if (legal_names.count > 0 && fc_document_is_offer(fc_span_str(describer->result->kind))) {
         fc_desc_add_texts(describer, &titles,
                           fc_desc_preferred_objects(describer, describer->subject, FC_PROP_TITLE));
@@ -70,8 +70,8 @@ static struct fc_desc_texts titles_of(struct fc_describer *describer)
 static void describe_texts(struct fc_describer *describer)
 {
     struct fc_description *about = describer->result;
-    struct fc_desc_list names = {0};
-    struct fc_desc_list keywords = {0};
+    struct fc_desc_list names = {};
+    struct fc_desc_list keywords = {};
     about->titles = titles_of(describer);
     about->titles =
         about->titles.count > 0 ? about->titles : fc_desc_names(describer, describer->credential);
@@ -109,10 +109,10 @@ static struct fc_desc_strings read_scalars(struct fc_describer *describer,
                                            enum fc_property property)
 {
     struct fc_desc_objects objects = fc_desc_objects_of(describer, describer->subject, property);
-    struct fc_desc_list list = {0};
+    struct fc_desc_list list = {};
     for (uint32_t i = 0; i < objects.count; i++) {
         struct fc_desc_object *object = &objects.items[i];
-        const char *text = object->node ? NULL : fc_desc_iri(describer, object);
+        const char *text = object->node ? nullptr : fc_desc_iri(describer, object);
         if (!text)
             text = fc_desc_scalar(describer, object);
         fc_desc_add_string(describer, &list,
@@ -140,7 +140,7 @@ static bool find_personal_data(struct fc_describer *describer, struct fc_desc_no
 static struct fc_desc_values inherited_values(struct fc_describer *describer,
                                               enum fc_property property, int list)
 {
-    struct fc_desc_list values = {0};
+    struct fc_desc_list values = {};
     fc_desc_add_values(describer, &values,
                        fc_desc_objects_of(describer, describer->subject, property), list);
     bool own_values_suffice = values.count > 0 && property != FC_PROP_LEGISLATION;
@@ -161,17 +161,18 @@ static void describe_rights(struct fc_describer *describer)
 {
     struct fc_description *about = describer->result;
     struct fc_desc_values stated = inherited_values(describer, FC_PROP_RIGHTS, FC_DESC_NO_CODES);
-    struct fc_desc_list access = {0};
-    struct fc_desc_list others = {0};
+    struct fc_desc_list access = {};
+    struct fc_desc_list others = {};
     for (uint32_t i = 0; i < stated.count; i++) {
         struct fc_desc_value value = stated.items[i];
-        const char *name = fc_desc_value_name(&value, NULL, NULL);
+        const char *name = fc_desc_value_name(&value, nullptr, nullptr);
         if (name && strcmp(fc_iri_local(name), "otherRestrictions") == 0)
             continue; /* ISO 19115's code for "see the text" */
         struct fc_span iri = fc_span_str(value.iri ? value.iri : "");
-        value.code = value.iri ? fc_desc_cache_code(describer->cache, FC_CODES_ACCESS, iri) : NULL;
+        value.code =
+            value.iri ? fc_desc_cache_code(describer->cache, FC_CODES_ACCESS, iri) : nullptr;
         const struct fc_code *license =
-            value.iri ? fc_desc_cache_code(describer->cache, FC_CODES_LICENSE, iri) : NULL;
+            value.iri ? fc_desc_cache_code(describer->cache, FC_CODES_LICENSE, iri) : nullptr;
         const bool repeats_license =
             license && about->licenses.count == 1 && about->licenses.items[0].code == license;
         if (value.code)
@@ -209,7 +210,7 @@ static void add_data_standards(struct fc_describer *describer, struct fc_desc_li
  * (mobilityDCAT-AP). */
 static struct fc_desc_values standards_of(struct fc_describer *describer)
 {
-    struct fc_desc_list standards = {0};
+    struct fc_desc_list standards = {};
     fc_desc_add_values(describer, &standards,
                        fc_desc_objects_of(describer, describer->subject, FC_PROP_STANDARD),
                        FC_DESC_NO_CODES);
@@ -232,7 +233,7 @@ static const char *list_of(struct fc_describer *describer)
         if (strcmp(object->name->local, "wasDerivedFrom") == 0 && fc_is_list_key(iri))
             return iri;
     }
-    return NULL;
+    return nullptr;
 }
 
 static void describe_values(struct fc_describer *describer)
@@ -288,12 +289,12 @@ static const char *translated_from(struct fc_describer *describer)
         fc_desc_objects_of(describer, describer->subject, FC_PROP_TITLE);
     for (uint32_t i = 0; i < titles.count; i++) {
         const char *source =
-            titles.items[i].language ? strstr(titles.items[i].language, "-t-") : NULL;
+            titles.items[i].language ? strstr(titles.items[i].language, "-t-") : nullptr;
         if (source)
             return fc_desc_language_tag(
                 describer, fc_desc_copy(describer, source + 3, strcspn(source + 3, "-")));
     }
-    return NULL;
+    return nullptr;
 }
 
 /* How likely a language is to be the original, from 1 to 3. English is usually the translation, and
@@ -320,7 +321,7 @@ static const char *guess_language(struct fc_describer *describer)
         fc_desc_objects_of(describer, describer->subject, FC_PROP_LANGUAGE);
     /* Only the items of a list or of a plain JSON array have a position. */
     bool ordered = stated.count > 0 && stated.items[0].position > 0;
-    const char *best = NULL;
+    const char *best = nullptr;
     unsigned best_score = 0;
     for (uint32_t i = 0; stated.count > 0 && i < about->languages.count; i++) {
         const struct fc_code *code = about->languages.items[i].code;
@@ -337,9 +338,9 @@ static const char *guess_language(struct fc_describer *describer)
 
     if (best)
         return best;
-    const struct fc_desc_text *text = fc_desc_text_for(texts, NULL, "en");
+    const struct fc_desc_text *text = fc_desc_text_for(texts, nullptr, "en");
     if (!text)
-        return NULL;
+        return nullptr;
     return text->language ? text->language : texts.items[0].language;
 }
 

@@ -32,7 +32,7 @@ static bool has_known_class(const struct fc_stmt_node *node)
     for (uint32_t i = 0; i < node->type_count; i++)
         if (fc_vocabulary_class(&node->types[i]) != FC_CLASS_UNKNOWN)
             return true;
-    return fc_stmt_values_named(node, "credentialSubject") != NULL;
+    return fc_stmt_values_named(node, "credentialSubject") != nullptr;
 }
 
 /* Detects a description that is wrapped in an object without a type, as in {"selfDescription":
@@ -41,14 +41,14 @@ static bool has_known_class(const struct fc_stmt_node *node)
 static const char *wrapping_member(const struct fc_stmt_node *root)
 {
     enum { MEMBERS_TRIED = 16 };
-    const struct fc_stmt_property *p = root && root->type_count == 0 ? root->properties : NULL;
+    const struct fc_stmt_property *p = root && root->type_count == 0 ? root->properties : nullptr;
     for (unsigned i = 0; p && i < MEMBERS_TRIED; i++, p = p->next) {
         const struct fc_stmt_node *node = p->values->node;
         if (node && node->id && fc_iri_ok(node->id) && has_known_class(node) &&
             fc_vocabulary_property(&p->name).property == FC_PROP_OTHER)
             return p->name.local;
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Checks that the document has an identifier that can be its entry's key, and otherwise tells the
@@ -56,7 +56,7 @@ static const char *wrapping_member(const struct fc_stmt_node *root)
 static enum fc_err check_key(const struct fc_statements *statements, struct fc_error *error)
 {
     const char *key = statements->key;
-    const char *member = key ? NULL : wrapping_member(statements->root);
+    const char *member = key ? nullptr : wrapping_member(statements->root);
     if (member) {
         return fc_error_set(error, FC_E_SUBJECT,
                             "no identifier: the description is inside the member \"%.*s\"; publish "
@@ -138,7 +138,7 @@ static enum fc_err read_document(const struct request *request, struct fc_span b
 /* Reads a document that is to be published, without its facts. */
 enum fc_err fc_document_read(struct fc_span bytes, struct fc_document *out, struct fc_error *error)
 {
-    return read_document(&(struct request){0}, bytes, out, error);
+    return read_document(&(struct request){}, bytes, out, error);
 }
 
 /* Finds only the document's key, media type and kind of proof. They follow from the envelope, which
@@ -147,7 +147,7 @@ enum fc_err fc_document_identify(struct fc_span bytes, struct fc_document *out,
                                  struct fc_error *error)
 {
     struct fc_envelope envelope;
-    struct fc_statements statements = {0};
+    struct fc_statements statements = {};
     fc_error_clear(error);
     *out = (struct fc_document){.proof = "none"};
     enum fc_err err = fc_envelope_open(bytes, true, &out->arena, &envelope, error);
@@ -182,7 +182,8 @@ enum fc_err fc_document_describe(struct fc_span bytes, struct fc_document *out,
 enum fc_err fc_document_describe_with(struct fc_span bytes, const struct fc_document_extras *extras,
                                       struct fc_document *out)
 {
-    return read_document(&(struct request){.with_facts = true, .extras = extras}, bytes, out, NULL);
+    return read_document(&(struct request){.with_facts = true, .extras = extras}, bytes, out,
+                         nullptr);
 }
 
 /* Reads a stored entry, and passes its searchable texts to `each`. */
@@ -191,7 +192,7 @@ enum fc_err fc_document_index(struct fc_span bytes, struct fc_document *out,
                               void *ctx)
 {
     const struct request request = {.stored = true, .each = each, .ctx = ctx};
-    return read_document(&request, bytes, out, NULL);
+    return read_document(&request, bytes, out, nullptr);
 }
 
 /* Reads a stored entry for display. It is like fc_document_index, but lists the facts too. */
@@ -199,7 +200,7 @@ enum fc_err fc_document_show(struct fc_span bytes, struct fc_document *out,
                              void (*each)(void *ctx, const struct fc_document_text *text),
                              void *ctx)
 {
-    return fc_document_show_cached(NULL, bytes, NULL, out, each, ctx);
+    return fc_document_show_cached(nullptr, bytes, nullptr, out, each, ctx);
 }
 
 /* Like fc_document_index, but fills in only the part of the summary that the index needs. */
@@ -215,7 +216,7 @@ enum fc_err fc_document_index_cached(struct fc_desc_cache *cache, struct fc_span
                                     .cache = cache,
                                     .summary = INDEX_SUMMARY,
                                     .extras = extras};
-    return read_document(&request, bytes, out, NULL);
+    return read_document(&request, bytes, out, nullptr);
 }
 
 enum fc_err fc_document_show_cached(struct fc_desc_cache *cache, struct fc_span bytes,
@@ -231,7 +232,7 @@ enum fc_err fc_document_show_cached(struct fc_desc_cache *cache, struct fc_span 
                                     .cache = cache,
                                     .summary = FULL_SUMMARY,
                                     .extras = extras};
-    return read_document(&request, bytes, out, NULL);
+    return read_document(&request, bytes, out, nullptr);
 }
 
 /* Reads a document that is to be published, and builds its description with the warnings for the

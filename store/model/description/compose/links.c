@@ -134,7 +134,7 @@ static const char *target_of(struct fc_describer *describer, const struct fc_stm
     const char *address = fc_stmt_text(fc_stmt_values_named(node, "href"));
     if (!address)
         address = fc_stmt_text(fc_stmt_values_named(node, "object"));
-    return is_linkable_iri(address) ? address : NULL;
+    return is_linkable_iri(address) ? address : nullptr;
 }
 
 /* Whether the link is listed as unresolved if no entry is found. There are two exceptions among the
@@ -147,7 +147,7 @@ static bool should_report_missing(const struct fc_desc_object *object,
     if (property == FC_PROP_PROVIDER)
         return !fc_desc_has(node, FC_PROP_TITLE);
     if (property == FC_PROP_PORTABILITY || property == FC_PROP_LEGAL_DOCUMENT)
-        return object->node != NULL;
+        return object->node != nullptr;
     return rules[property] == REQUIRED || property == FC_PROP_BACKUP ||
            property == FC_PROP_DEPENDENCY;
 }
@@ -165,7 +165,7 @@ static bool is_place(const struct link *link)
 static void queue_link(struct assembly *assembly, const struct fc_desc_object *object,
                        const struct fc_desc_node *node)
 {
-    struct link link = {.node = node ? node->source : NULL,
+    struct link link = {.node = node ? node->source : nullptr,
                         .property = object->property,
                         .report_if_missing = should_report_missing(object, node)};
     if (node && is_reference(node))
@@ -283,7 +283,7 @@ static void graft_entry(struct assembly *assembly, const struct link *link,
     struct fc_describer *describer = assembly->describer;
     /* The describer only reads the statements elsewhere, so const is cast away here. */
     struct fc_statements *statements = (struct fc_statements *)(uintptr_t)describer->statements;
-    fc_graft_filter *filter = assembly->is_second_round ? adds_up : NULL;
+    fc_graft_filter *filter = assembly->is_second_round ? adds_up : nullptr;
     const enum fc_err err =
         fc_graft(statements, describer->arena, link->node, link->iri, entry->statements,
                  entry->is_service ? fc_inheritance_adds_up : filter);
@@ -338,7 +338,7 @@ static int compare_links(const void *a, const void *b)
     if (order != 0)
         return order;
     if (!left->node || !right->node)
-        return (left->node == NULL) - (right->node == NULL);
+        return (left->node == nullptr) - (right->node == nullptr);
     return (left->node->number > right->node->number) - (left->node->number < right->node->number);
 }
 
@@ -409,7 +409,7 @@ static void inherit(struct assembly *assembly)
     const char *iri =
         node ? target_of(describer, node->source) : fc_desc_scalar(describer, services.items);
     const bool is_described = node && (!iri || !is_reference(node));
-    const struct link link = {.iri = is_linkable_iri(iri) && services.count == 1 ? iri : NULL,
+    const struct link link = {.iri = is_linkable_iri(iri) && services.count == 1 ? iri : nullptr,
                               .node = describer->subject->source,
                               .property = FC_PROP_VARIANT_OF,
                               .report_if_missing = !is_described};
@@ -430,7 +430,7 @@ static void add_linked_issuers(struct assembly *assembly)
     struct fc_describer *describer = assembly->describer;
     const char *own_issuer = fc_desc_first_scalar(describer, describer->credential, FC_PROP_ISSUER);
     const struct fc_desc_strings linked = fc_desc_dedup_strings(describer, &assembly->issuers);
-    struct fc_desc_list all = {0};
+    struct fc_desc_list all = {};
     for (uint32_t i = 0; i < describer->result->other_issuers.count; i++)
         fc_desc_add_string(describer, &all, describer->result->other_issuers.items[i]);
     for (uint32_t i = 0; i < linked.count; i++)

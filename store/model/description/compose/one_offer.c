@@ -19,7 +19,7 @@ enum fc_err fc_one_offer_check(struct fc_desc_cache *cache, struct fc_span bytes
     if (document->about.kind)
         return check_description(&document->about, error);
 
-    enum fc_err err = fc_document_check(cache, bytes, &described, NULL);
+    enum fc_err err = fc_document_check(cache, bytes, &described, nullptr);
     if (err != FC_OK) /* a document that cannot be described has no offer that could be lost */
         return err == FC_E_NOMEM ? err : FC_OK;
     err = check_description(&described.about, error);

@@ -82,7 +82,7 @@ static bool is_searched(enum fc_property property)
 static void add_prose(struct fc_describer *describer, struct fc_desc_list *texts, const char *text)
 {
     if (text && is_prose(text))
-        fc_desc_append(describer, texts, &(struct fc_desc_text){text, NULL},
+        fc_desc_append(describer, texts, &(struct fc_desc_text){text, nullptr},
                        sizeof(struct fc_desc_text));
 }
 
@@ -107,7 +107,7 @@ static void add_free_texts(struct fc_describer *describer, struct fc_desc_list *
         for (uint32_t k = 0; k < lists[i].count; k++) {
             const struct fc_desc_value *value = &lists[i].items[k];
             if (!value->code)
-                add_prose(describer, texts, fc_desc_value_name(value, NULL, about->language));
+                add_prose(describer, texts, fc_desc_value_name(value, nullptr, about->language));
         }
     }
 }
@@ -115,7 +115,7 @@ static void add_free_texts(struct fc_describer *describer, struct fc_desc_list *
 void fc_describe_other_texts(struct fc_describer *describer)
 {
     enum { HIDDEN_LEVELS = 4 };
-    struct fc_desc_list texts = {0};
+    struct fc_desc_list texts = {};
 
     /* Hide the nodes that are values of an ignored property (proofs, checksums, keys and the like)
      * or of credentialStatus. */

@@ -38,7 +38,7 @@ static void warn_of_substitute_key(struct fc_describer *describer)
 static bool is_technical(const struct fc_describer *describer)
 {
     const struct fc_statements *statements = describer->statements;
-    const struct fc_stmt_node *subject = describer->subject ? describer->subject->source : NULL;
+    const struct fc_stmt_node *subject = describer->subject ? describer->subject->source : nullptr;
     /* A document that is only a JSON-LD context states nothing. */
     const bool is_context = statements->context_url_count > 0 && statements->node_count <= 1 &&
                             !(subject && (subject->properties || subject->type_count > 0));
@@ -67,8 +67,8 @@ static void warn_of_empty_entry(struct fc_describer *describer)
 static void warn_of_ids_model(struct fc_describer *describer)
 {
     const struct fc_stmt_node *subject = describer->subject->source;
-    const char *class = subject->type_count > 0 ? subject->types[0].iri : NULL;
-    const bool uses_ids = class ? strstr(class, "//w3id.org/idsa/") != NULL
+    const char *class = subject->type_count > 0 ? subject->types[0].iri : nullptr;
+    const bool uses_ids = class ? strstr(class, "//w3id.org/idsa/") != nullptr
                                 : fc_desc_uses_context(describer->statements, "w3id.org/idsa");
     if (uses_ids)
         fc_desc_add_string(describer, &describer->warnings,
@@ -148,13 +148,13 @@ static bool is_about_license(const char *name)
  * from which no licence was read. */
 static const char *unread_license(const struct fc_stmt_node *node)
 {
-    for (const struct fc_stmt_property *p = node ? node->properties : NULL; p; p = p->next) {
+    for (const struct fc_stmt_property *p = node ? node->properties : nullptr; p; p = p->next) {
         const bool says_nothing =
             p->values->kind == FC_STMT_BOOLEAN || (p->values->text && !p->values->text[0]);
         if (!says_nothing && is_about_license(p->name.local))
             return p->name.local;
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Whether the text seems to name a standard licence, which should have had a code. A provider's own
@@ -174,7 +174,7 @@ static void warn_of_licenses(struct fc_describer *describer)
 {
     const struct fc_description *about = describer->result;
     const char *unread =
-        about->licenses.count == 0 ? unread_license(describer->subject->source) : NULL;
+        about->licenses.count == 0 ? unread_license(describer->subject->source) : nullptr;
     for (uint32_t i = 0; !unread && i < about->distribution_count; i++)
         if (about->distributions[i].licenses.count == 0)
             unread = unread_license(about->distributions[i].node);
@@ -188,7 +188,8 @@ static void warn_of_licenses(struct fc_describer *describer)
 
     for (uint32_t i = 0; i < about->licenses.count; i++) {
         const struct fc_desc_value *license = &about->licenses.items[i];
-        const char *text = license->iri ? license->iri : fc_desc_value_name(license, NULL, NULL);
+        const char *text =
+            license->iri ? license->iri : fc_desc_value_name(license, nullptr, nullptr);
         if (license->code || !text || !looks_standard(text))
             continue;
         fc_desc_add_string(

@@ -15,7 +15,7 @@
 static bool is_byte_unit(const char *text, const char *prefix)
 {
     static const char *const names[] = {"",  "b",     "bs",     "byte", "bytes",
-                                        "o", "octet", "octets", "t",    NULL};
+                                        "o", "octet", "octets", "t",    nullptr};
     if (!fc_ascii_begins(fc_span_str(text), prefix))
         return false;
     text += strlen(prefix);
@@ -81,7 +81,7 @@ static struct fc_desc_strings read_addresses(struct fc_describer *describer,
                                              const struct fc_desc_node *node,
                                              const enum fc_property *properties, bool web_only)
 {
-    struct fc_desc_list list = {0};
+    struct fc_desc_list list = {};
     fc_desc_add_addresses(describer, &list, node, properties, web_only);
     return fc_desc_dedup_strings(describer, &list);
 }
@@ -93,7 +93,7 @@ static struct fc_desc_distribution read_distribution(struct fc_describer *descri
                                                      const char *iri, bool service)
 {
     struct fc_desc_distribution out = {
-        .service = service, .iri = iri, .node = node ? node->source : NULL};
+        .service = service, .iri = iri, .node = node ? node->source : nullptr};
     out.titles = fc_desc_names(describer, node);
     out.descriptions = fc_desc_descriptions(describer, node);
     out.download_urls = read_addresses(describer, node, FC_PROPS(FC_PROP_DOWNLOAD_URL), false);
@@ -106,7 +106,7 @@ static struct fc_desc_distribution read_distribution(struct fc_describer *descri
         true);
     out.formats = fc_desc_formats(describer, node);
     if (out.formats.count == 0) { /* a service names its protocol, such as WMS, as a standard */
-        struct fc_desc_list protocols = {0};
+        struct fc_desc_list protocols = {};
         fc_desc_add_coded(describer, &protocols,
                           fc_desc_objects_of(describer, node, FC_PROP_STANDARD), FC_CODES_FORMAT);
         out.formats = fc_desc_dedup_values(describer, &protocols);
@@ -133,8 +133,8 @@ static void add_distributions(struct fc_describer *describer, struct fc_desc_lis
         struct fc_desc_node *target = node ? node : objects.items[i].node;
         const char *iri = fc_desc_iri(describer, &objects.items[i]);
         /* A text that is not an IRI counts as unused, which leaves it to the full-text search. */
-        objects.items[i].is_used = iri != NULL;
-        const bool is_usable = node ? node != describer->subject : iri != NULL;
+        objects.items[i].is_used = iri != nullptr;
+        const bool is_usable = node ? node != describer->subject : iri != nullptr;
         if (!is_usable || (target && target->is_listed))
             continue;
         if (target)
@@ -156,8 +156,8 @@ static uint32_t rank_of(struct fc_describer *describer, const struct fc_desc_dis
         " WFS_SRVC WCS_SRVC ATOM REST API SPARQLQ ODATA ",
         " WMS_SRVC WMTS_SRVC MAP_SRVC MAP_PRVW HTML XHTML ",
         " PDF DOC DOCX ODT RTF PPT PPTX ODP EPUB JPEG PNG GIF SVG MP3 MPEG4 WMV AVI MOV WEBM "};
-    const char *url = fc_desc_distribution_url(file), *dot = url ? strrchr(url, '.') : NULL;
-    const struct fc_code *code = file->formats.count > 0 ? file->formats.items[0].code : NULL;
+    const char *url = fc_desc_distribution_url(file), *dot = url ? strrchr(url, '.') : nullptr;
+    const struct fc_code *code = file->formats.count > 0 ? file->formats.items[0].code : nullptr;
     if (!url)
         return RANK_NO_ADDRESS;
     if (strstr(url, "/documentation/"))
@@ -166,7 +166,7 @@ static uint32_t rank_of(struct fc_describer *describer, const struct fc_desc_dis
     /* Without a known format, go by the extension in the URL. */
     if (!code && dot && !strchr(dot, '/'))
         code = fc_desc_cache_code(describer->cache, FC_CODES_FORMAT, fc_span_str(dot + 1));
-    const char *word = code ? fc_desc_printf(describer, " %s ", code->code) : NULL;
+    const char *word = code ? fc_desc_printf(describer, " %s ", code->code) : nullptr;
     for (uint32_t i = 0; word && i < sizeof formats / sizeof formats[0]; i++)
         if (strstr(formats[i], word))
             return RANK_DATA_SERVICE + i;
@@ -196,14 +196,14 @@ static int compare_sort_keys(const void *a, const void *b)
 static void sort_distributions(struct fc_describer *describer, struct fc_desc_distribution *items,
                                uint32_t count, bool by_rank)
 {
-    struct sort_key *order = count > 1 ? fc_desc_alloc(describer, count * sizeof *order) : NULL;
+    struct sort_key *order = count > 1 ? fc_desc_alloc(describer, count * sizeof *order) : nullptr;
     struct fc_desc_distribution *sorted =
-        order ? fc_desc_alloc(describer, count * sizeof *sorted) : NULL;
+        order ? fc_desc_alloc(describer, count * sizeof *sorted) : nullptr;
     if (!sorted)
         return;
     for (uint32_t i = 0; i < count; i++) {
         const char *url = fc_desc_distribution_url(&items[i]);
-        const char *title = items[i].titles.count > 0 ? items[i].titles.items[0].text : NULL;
+        const char *title = items[i].titles.count > 0 ? items[i].titles.items[0].text : nullptr;
         if (by_rank)
             order[i] = (struct sort_key){.rank = rank_of(describer, &items[i]), .index = i};
         else
@@ -222,11 +222,11 @@ static void sort_distributions(struct fc_describer *describer, struct fc_desc_di
 static const struct fc_desc_node *dataset_of(struct fc_describer *describer)
 {
     const char *key = describer->statements->key;
-    struct fc_span dataset_key = key ? fc_part_whole(fc_span_str(key)) : (struct fc_span){0};
+    struct fc_span dataset_key = key ? fc_part_whole(fc_span_str(key)) : (struct fc_span){};
     const char *id = dataset_key.len > 0
                          ? fc_desc_copy(describer, (const char *)dataset_key.data, dataset_key.len)
-                         : NULL;
-    const struct fc_stmt_node *node = id ? fc_statements_find(describer->statements, id) : NULL;
+                         : nullptr;
+    const struct fc_stmt_node *node = id ? fc_statements_find(describer->statements, id) : nullptr;
     return node ? &describer->nodes[node->number] : describer->subject;
 }
 
@@ -235,7 +235,7 @@ static const struct fc_desc_node *dataset_of(struct fc_describer *describer)
 static void add_services_serving(struct fc_describer *describer, struct fc_desc_list *list,
                                  const struct fc_desc_node *dataset)
 {
-    struct fc_desc_list services = {0};
+    struct fc_desc_list services = {};
     for (uint32_t i = 0; i < describer->statements->node_count; i++) {
         struct fc_desc_objects served =
             fc_desc_objects_of(describer, &describer->nodes[i], FC_PROP_SERVES);
@@ -289,7 +289,7 @@ static void add_services_of(struct fc_describer *describer, struct fc_desc_list 
     struct fc_desc_distribution *items = list->items;
     if (list->count == first_service + 1 &&
         service_repeats_file(&items[first_service], &items[file_index])) {
-        struct fc_desc_list formats = {0};
+        struct fc_desc_list formats = {};
         add_values(describer, &formats, items[file_index].formats);
         add_values(describer, &formats, items[first_service].formats);
         items[file_index].formats = fc_desc_dedup_values(describer, &formats);
@@ -301,7 +301,7 @@ static void warn_of_relative_urls(struct fc_describer *describer)
 {
     for (uint32_t i = 0; i < describer->result->distribution_count; i++) {
         const struct fc_desc_distribution *file = &describer->result->distributions[i];
-        const char *url = file->service ? NULL : fc_desc_distribution_url(file);
+        const char *url = file->service ? nullptr : fc_desc_distribution_url(file);
         if (url && !strchr(url, ':')) {
             fc_desc_add_string(
                 describer, &describer->warnings,
@@ -321,14 +321,14 @@ static void list_distributions(struct fc_describer *describer)
 {
     const struct fc_desc_node *dataset = dataset_of(describer);
     struct fc_desc_objects files = fc_desc_objects_of(describer, dataset, FC_PROP_DISTRIBUTION);
-    struct fc_desc_list list = {0};
+    struct fc_desc_list list = {};
     add_distributions(describer, &list, files, false);
     /* Position 0 means that the document gives the files in no order, so they need a fixed one. */
     if (list.count > 1 && files.items[0].position == 0)
         sort_distributions(describer, list.items, list.count, false);
     if (list.count == 0 && fc_desc_has(dataset, FC_PROP_DOWNLOAD_URL)) { /* it is its own file */
-        struct fc_desc_distribution own = read_distribution(describer, dataset, NULL, false);
-        own.titles = own.descriptions = (struct fc_desc_texts){0};
+        struct fc_desc_distribution own = read_distribution(describer, dataset, nullptr, false);
+        own.titles = own.descriptions = (struct fc_desc_texts){};
         fc_desc_append(describer, &list, &own, sizeof own);
     }
 
@@ -404,9 +404,9 @@ static bool find_connector(struct fc_describer *describer, struct fc_desc_node *
             read_addresses(describer, node, FC_PROPS(FC_PROP_ENDPOINT), false);
         if (urls.count == 0 && !*is_dataspace_document)
             urls = read_addresses(describer, node, FC_PROPS(FC_PROP_ACCESS_URL), false);
-        describer->result->connector = urls.count > 0 ? urls.items[0] : NULL;
+        describer->result->connector = urls.count > 0 ? urls.items[0] : nullptr;
     }
-    return describer->result->connector != NULL;
+    return describer->result->connector != nullptr;
 }
 
 /* Sets the entry's endpoints, home pages, documentation and connector. If the entry itself does not
@@ -416,7 +416,7 @@ static void describe_addresses(struct fc_describer *describer)
 {
     struct fc_description *about = describer->result;
     const enum fc_property *via = FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_SERVICE, FC_PROP_DISTRIBUTION);
-    struct fc_desc_list documentation = {0};
+    struct fc_desc_list documentation = {};
     bool is_dataspace_document = fc_desc_uses_context(describer->statements, "w3id.org/dspace");
     about->endpoints = read_addresses(describer, describer->subject,
                                       FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_ACCESS_URL), false);
@@ -475,7 +475,7 @@ static void add_restrictions_if_all_open(struct fc_describer *describer,
     for (uint32_t i = 0; i < describer->statements->node_count; i++) {
         const char *id = fc_desc_has(&describer->nodes[i], FC_PROP_LICENSE)
                              ? fc_desc_id(&describer->nodes[i])
-                             : NULL;
+                             : nullptr;
         if (id && fc_part_is(fc_span_str(id)))
             add_closed_licenses(describer, &describer->nodes[i], licenses);
     }
@@ -487,8 +487,8 @@ static void add_restrictions_if_all_open(struct fc_describer *describer,
 void fc_describe_distributions(struct fc_describer *describer)
 {
     struct fc_description *about = describer->result;
-    struct fc_desc_list licenses = {0};
-    struct fc_desc_list formats = {0};
+    struct fc_desc_list licenses = {};
+    struct fc_desc_list formats = {};
     list_distributions(describer);
     warn_of_relative_urls(describer);
 

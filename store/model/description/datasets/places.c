@@ -68,7 +68,7 @@ static bool is_number(const struct fc_desc_object *object)
 static bool add_coordinates(struct fc_describer *describer, struct fc_desc_list *areas,
                             struct fc_desc_objects numbers)
 {
-    struct fc_desc_list positions = {0};
+    struct fc_desc_list positions = {};
     for (uint32_t i = 0; numbers.count % 2 == 0 && i < numbers.count; i += 2) {
         const struct fc_desc_object *pair = &numbers.items[i];
         if (pair->position > 0) /* only ordered numbers can be paired */
@@ -111,9 +111,9 @@ static bool add_node_geometry(struct fc_describer *describer, struct fc_desc_lis
                               const struct fc_desc_node *node, unsigned levels)
 {
     struct fc_desc_objects objects = fc_desc_objects_of(describer, node, FC_PROP_GEOMETRY);
-    struct fc_desc_list kept = {0};
+    struct fc_desc_list kept = {};
     for (uint32_t i = 0, end; i < objects.count && describer->budget > 0; i = end) {
-        struct fc_desc_list found = {0};
+        struct fc_desc_list found = {};
         uint32_t numbers = 0;
         for (end = i; end < objects.count &&
                       objects.items[end].synonym_rank == objects.items[i].synonym_rank;
@@ -159,18 +159,18 @@ static int compare_areas(const void *a, const void *b)
 static void complete_labels(struct fc_describer *describer, struct fc_desc_value *place)
 {
     struct fc_gazetteer_place known =
-        place->iri ? fc_gazetteer_find(place->iri) : (struct fc_gazetteer_place){0};
+        place->iri ? fc_gazetteer_find(place->iri) : (struct fc_gazetteer_place){};
     if (known.name) {
         struct fc_desc_text *name =
-            place->labels.count == 0 ? fc_desc_alloc(describer, sizeof *name) : NULL;
+            place->labels.count == 0 ? fc_desc_alloc(describer, sizeof *name) : nullptr;
         if (name) {
-            *name = (struct fc_desc_text){known.name, NULL};
+            *name = (struct fc_desc_text){known.name, nullptr};
             place->labels = (struct fc_desc_texts){name, 1};
         }
         return;
     }
 
-    const char *country = known.is_country ? known.country : NULL;
+    const char *country = known.is_country ? known.country : nullptr;
     if (!country && place->iri)
         country = fc_country_find(fc_span_str(place->iri));
     /* Trust the label only without an IRI, or with one from GeoNames or a list of countries
@@ -181,9 +181,9 @@ static void complete_labels(struct fc_describer *describer, struct fc_desc_value
     if (!country && trust_label && place->labels.count > 0)
         country = fc_country_find(fc_span_str(place->labels.items[0].text));
 
-    struct fc_desc_list labels = {0};
+    struct fc_desc_list labels = {};
     if (country) {
-        fc_desc_append(describer, &labels, &(struct fc_desc_text){country, NULL},
+        fc_desc_append(describer, &labels, &(struct fc_desc_text){country, nullptr},
                        sizeof(struct fc_desc_text));
         for (uint32_t i = 0; i < place->labels.count; i++)
             fc_desc_append(describer, &labels, &place->labels.items[i],
@@ -226,8 +226,8 @@ void fc_describe_places(struct fc_describer *describer)
         fc_desc_objects_of(describer, describer->subject, FC_PROP_PLACE);
     const struct fc_desc_objects scopes =
         fc_desc_objects_of(describer, describer->subject, FC_PROP_SCOPE);
-    struct fc_desc_list places = {0};
-    struct fc_desc_list areas = {0};
+    struct fc_desc_list places = {};
+    struct fc_desc_list areas = {};
     for (uint32_t i = 0; i < objects.count && describer->budget > 0; i++)
         add_place(describer, &objects.items[i], &places, &areas);
     for (uint32_t i = 0; i < scopes.count && describer->budget > 0; i++)
@@ -237,7 +237,7 @@ void fc_describe_places(struct fc_describer *describer)
         add_node_geometry(describer, &areas, describer->subject, GEOMETRY_LEVELS);
 
     fc_desc_dedup(describer, &areas, sizeof(struct fc_bbox), compare_areas);
-    struct fc_bbox *box = areas.count > 0 ? fc_desc_alloc(describer, sizeof *box) : NULL;
+    struct fc_bbox *box = areas.count > 0 ? fc_desc_alloc(describer, sizeof *box) : nullptr;
     if (box)
         *box = fc_bbox_around(areas.items, areas.count);
     describer->result->areas = areas.items;

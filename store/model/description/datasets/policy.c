@@ -14,12 +14,12 @@ enum { NESTED_LEVELS_MAX = 4 }; /* of duties within duties, and of logical const
  * write the operand "EU" as "_:EU". Generated labels have digits. */
 static const char *blank_name(const struct fc_desc_object *object)
 {
-    const char *label = NULL;
+    const char *label = nullptr;
     if (object->node && !object->node->source->properties)
         label = object->node->source->label;
     else if (object->text && strncmp(object->text, "_:", 2) == 0)
         label = object->text + 2;
-    return label && label[0] && !strpbrk(label, "0123456789") ? label : NULL;
+    return label && label[0] && !strpbrk(label, "0123456789") ? label : nullptr;
 }
 
 static const char *text_of(struct fc_describer *describer, struct fc_desc_object *object)
@@ -61,7 +61,7 @@ static const char *first_name(struct fc_describer *describer, const struct fc_de
                               enum fc_property property)
 {
     struct fc_desc_objects objects = fc_desc_objects_of(describer, node, property);
-    return objects.count > 0 ? name_of(describer, objects.items) : NULL;
+    return objects.count > 0 ? name_of(describer, objects.items) : nullptr;
 }
 
 /* -- constraints ------------------------------------------------------------------------------- */
@@ -71,7 +71,7 @@ static struct fc_desc_strings right_operand(struct fc_describer *describer,
 {
     struct fc_desc_objects objects =
         fc_desc_objects_of(describer, constraint, FC_PROP_RIGHT_OPERAND);
-    struct fc_desc_list names = {0};
+    struct fc_desc_list names = {};
     for (uint32_t i = 0; i < objects.count; i++)
         fc_desc_add_string(describer, &names, value_of(describer, &objects.items[i]));
     return fc_desc_dedup_strings(describer, &names);
@@ -99,7 +99,7 @@ static struct fc_desc_constraint read_group(struct fc_describer *describer,
                                             struct fc_desc_objects members,
                                             enum fc_constraint_logic logic, unsigned levels)
 {
-    struct fc_desc_list operands = {0};
+    struct fc_desc_list operands = {};
     for (uint32_t i = 0; i < members.count && describer->budget > 0; i++) {
         const struct fc_desc_constraint constraint =
             read_constraint(describer, fc_desc_node_of(describer, &members.items[i]), levels);
@@ -133,7 +133,7 @@ static void add_constraints(struct fc_describer *describer, struct fc_desc_list 
 static struct fc_desc_constraint read_constraint(struct fc_describer *describer,
                                                  const struct fc_desc_node *node, unsigned levels)
 {
-    struct fc_desc_list operands = {0};
+    struct fc_desc_list operands = {};
     const char *left = first_name(describer, node, FC_PROP_LEFT_OPERAND);
     if (left) {
         const char *relation = first_name(describer, node, FC_PROP_OPERATOR);
@@ -162,7 +162,7 @@ static const char *constraint_text(struct fc_describer *describer,
         const char *const words[] = {constraint->left, constraint->relation, right ? right : "?"};
         return fc_desc_join(describer, (struct fc_desc_strings){words, 3}, " ");
     }
-    struct fc_desc_list parts = {0};
+    struct fc_desc_list parts = {};
     for (uint32_t i = 0; i < constraint->count; i++)
         fc_desc_add_string(describer, &parts,
                            constraint_text(describer, &constraint->operands[i], true));
@@ -178,8 +178,8 @@ static const char *constraint_text(struct fc_describer *describer,
 static struct fc_desc_strings rule_texts(struct fc_describer *describer,
                                          const struct fc_desc_rule *rule)
 {
-    struct fc_desc_list texts = {0};
-    const char *words[] = {rule->kind, rule->action, NULL};
+    struct fc_desc_list texts = {};
+    const char *words[] = {rule->kind, rule->action, nullptr};
     if (rule->constraint.count == 0)
         fc_desc_add_string(describer, &texts,
                            fc_desc_join(describer, (struct fc_desc_strings){words, 2}, " "));
@@ -204,7 +204,7 @@ static void add_rules(struct fc_describer *describer, struct fc_desc_list *list,
         for (uint32_t k = 0; k < actions.count && describer->budget > 0; k++) {
             struct fc_desc_rule rule = {.kind = kind,
                                         .action = name_of(describer, &actions.items[k])};
-            struct fc_desc_list operands = {0};
+            struct fc_desc_list operands = {};
             if (!rule.action)
                 continue;
             add_constraints(describer, &operands, node, NESTED_LEVELS_MAX);
@@ -225,7 +225,7 @@ static void add_rules(struct fc_describer *describer, struct fc_desc_list *list,
  * share. */
 static struct fc_desc_policy policy_of(struct fc_describer *describer, struct fc_desc_node *node)
 {
-    struct fc_desc_list rules = {0};
+    struct fc_desc_list rules = {};
     if (node->cached_policy)
         return *node->cached_policy;
     add_rules(describer, &rules, "permission",
@@ -250,13 +250,13 @@ static struct fc_desc_policy policy_in_text(struct fc_describer *describer, cons
 {
     struct fc_statements statements;
     struct fc_describer inner = {.arena = describer->arena, .statements = &statements};
-    struct fc_desc_list rules = {0};
+    struct fc_desc_list rules = {};
     if (!text || (text[0] != '{' && text[0] != '['))
-        return (struct fc_desc_policy){0};
+        return (struct fc_desc_policy){};
 
     describer->budget -= (int64_t)strlen(text) / 4; /* parsing a text costs more than reading it */
-    enum fc_err err = fc_statements_read(fc_span_str(text), &(struct fc_statements_options){0},
-                                         describer->arena, &statements, NULL);
+    enum fc_err err = fc_statements_read(fc_span_str(text), &(struct fc_statements_options){},
+                                         describer->arena, &statements, nullptr);
     if (err == FC_OK) {
         fc_desc_map_nodes(&inner);
         inner.budget = inner.budget < describer->budget ? inner.budget : describer->budget;
@@ -289,7 +289,7 @@ struct fc_desc_policies fc_desc_read_policies(struct fc_describer *describer,
                                               const struct fc_desc_node *node)
 {
     struct fc_desc_objects objects = fc_desc_objects_of(describer, node, FC_PROP_POLICY);
-    struct fc_desc_list list = {0};
+    struct fc_desc_list list = {};
     uint32_t offer_count = 0;
     for (uint32_t i = 0; i < objects.count && describer->budget > 0; i++) {
         struct fc_desc_node *inner = fc_desc_node_of(describer, &objects.items[i]);
@@ -312,7 +312,7 @@ struct fc_desc_policies fc_desc_read_policies(struct fc_describer *describer,
 struct fc_desc_strings fc_desc_conditions(struct fc_describer *describer,
                                           struct fc_desc_policies policies)
 {
-    struct fc_desc_list texts = {0};
+    struct fc_desc_list texts = {};
     for (uint32_t i = 0; i < policies.count; i++) {
         for (uint32_t k = 0; k < policies.items[i].count && describer->budget > 0; k++) {
             const struct fc_desc_strings conditions = policies.items[i].rules[k].texts;
@@ -347,7 +347,7 @@ static const char *offer_id(struct fc_describer *describer)
             return id;
         policy->is_used = false; /* not an id, so leave it to the full-text search */
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Terms from before 2023 are sometimes given only by their hash, which leads a reader nowhere. */
@@ -362,8 +362,8 @@ static struct fc_desc_strings terms_of(struct fc_describer *describer,
                                        const struct fc_desc_node *node)
 {
     struct fc_desc_objects objects = fc_desc_objects_of(describer, node, FC_PROP_TERMS);
-    struct fc_desc_list stated = {0};
-    struct fc_desc_list terms = {0};
+    struct fc_desc_list stated = {};
+    struct fc_desc_list terms = {};
     fc_desc_add_addresses(describer, &stated, node, FC_PROPS(FC_PROP_TERMS), false);
     for (uint32_t i = 0; i < stated.count; i++) {
         const char *text = ((const char **)stated.items)[i];

@@ -20,7 +20,7 @@ static bool has_nonzero_digit(const char *amount)
 /* Takes in what the name of the amount's property says. */
 static void read_amount_name(const struct fc_desc_object *object, struct fc_charge *out)
 {
-    static const char *const lowest[] = {"lowPrice", "minPrice", "hasMinCurrencyValue", NULL};
+    static const char *const lowest[] = {"lowPrice", "minPrice", "hasMinCurrencyValue", nullptr};
     out->is_from |= fc_is_one_of(object->name->local, lowest);
     if (is_named(object, "taxIncludedAmount"))
         out->conditions.tax = FC_TAX_INCLUDED;
@@ -65,7 +65,7 @@ static void read_amount(struct fc_describer *describer, const struct fc_desc_nod
         out->max_amount = fc_desc_first_scalar(describer, node, FC_PROP_MAX_PRICE);
     /* Forms leave a zero in a field that was not filled in. */
     if (out->amount && !has_nonzero_digit(out->max_amount) && !out->is_from)
-        out->max_amount = NULL;
+        out->max_amount = nullptr;
     /* "Up to 499" is a range that starts at zero. */
     if (!out->amount && out->max_amount)
         out->amount = "0";
@@ -147,7 +147,7 @@ struct fc_charge fc_desc_read_charge(struct fc_describer *describer,
         fc_desc_charge_inherit(&charge, parent);
     } else {
         fc_desc_charge_inherit(&charge, &(struct fc_charge){.currency = parent->currency});
-        charge.conditions.band = (struct fc_price_band){0};
+        charge.conditions.band = (struct fc_price_band){};
     }
     fc_desc_read_conditions(describer, node, &charge, is_duration_in_unit);
     return charge;

@@ -144,7 +144,7 @@ static int compare_strings(const void *a, const void *b)
  * has inherited. They are sorted, so that two charges' places can be compared one by one. */
 static void read_places(const struct reader *reader, const enum fc_property *properties)
 {
-    struct fc_desc_list names = {0};
+    struct fc_desc_list names = {};
     for (; *properties && names.count == 0; properties++) {
         const struct fc_desc_objects places = objects_of(reader, *properties);
         for (uint32_t i = 0; i < places.count; i++) {
@@ -174,13 +174,13 @@ static void read_option(const struct reader *reader)
 {
     struct fc_describer *describer = reader->describer;
     const struct fc_desc_objects uses = objects_of(reader, FC_PROP_CHARACTERISTIC);
-    struct fc_desc_list names = {0}, choices = {0};
+    struct fc_desc_list names = {}, choices = {};
     for (uint32_t i = 0; i < uses.count; i++) {
         const struct fc_desc_node *use = uses.items[i].node;
         const struct fc_desc_objects values =
             fc_desc_objects_of(describer, use, FC_PROP_CHARACTERISTIC_VALUE);
         const char *name = fc_desc_first_scalar(describer, use, FC_PROP_TITLE);
-        struct fc_desc_list texts = {0};
+        struct fc_desc_list texts = {};
         for (uint32_t k = 0; k < values.count; k++)
             fc_desc_add_string(describer, &texts, fc_desc_scalar(describer, &values.items[k]));
         if (texts.count == 0 || texts.count < values.count)
@@ -260,13 +260,13 @@ static struct duration read_duration(const struct reader *reader, struct fc_desc
 {
     const struct fc_desc_quantity quantity = fc_desc_read_quantity(reader->describer, objects);
     const char *unit = quantity.unit ? quantity.unit : default_unit;
-    struct duration duration = {0};
+    struct duration duration = {};
     if (quantity.is_unclear ||
         (quantity.value && !read_months(quantity.value, unit, &duration.value)) ||
         (quantity.min && !read_months(quantity.min, unit, &duration.min)) ||
         (quantity.max && !read_months(quantity.max, unit, &duration.max))) {
         fc_desc_void_charge(reader->charge, quantity.object);
-        return (struct duration){0};
+        return (struct duration){};
     }
     return duration;
 }
@@ -295,7 +295,7 @@ static void set_month_band(const struct reader *reader, double from, double leng
 static void read_term(const struct reader *reader)
 {
     const struct fc_desc_objects terms = objects_of(reader, FC_PROP_MIN_TERM);
-    const struct duration term = read_duration(reader, terms, NULL);
+    const struct duration term = read_duration(reader, terms, nullptr);
     raise_min_term(reader, fmax(term.min, term.value));
     if (term.value > 0)
         reader->conditions->fixed_months = term.value;
@@ -315,7 +315,7 @@ static void read_contract_terms(const struct reader *reader)
         for (uint32_t k = 0; k < members.count; k++) {
             const struct fc_desc_objects member = {&members.items[k], 1};
             if (strcmp(member.items->name->local, "duration") == 0)
-                raise_min_term(reader, read_duration(reader, member, NULL).value);
+                raise_min_term(reader, read_duration(reader, member, nullptr).value);
         }
     }
 }
@@ -341,7 +341,7 @@ static double periods_per_bill(const struct reader *reader)
 static void read_billing(const struct reader *reader, bool is_duration_in_unit)
 {
     const struct fc_desc_objects starts = objects_of(reader, FC_PROP_BILLING_START);
-    struct fc_desc_objects durations = {0};
+    struct fc_desc_objects durations = {};
     if (!is_duration_in_unit)
         durations = objects_of(reader, FC_PROP_PRICE_PERIOD);
     const char *unit = reader->charge->written_unit;
@@ -367,7 +367,7 @@ static void read_billing(const struct reader *reader, bool is_duration_in_unit)
 static void read_tax(const struct reader *reader)
 {
     const struct fc_desc_objects flags = objects_of(reader, FC_PROP_TAX_INCLUDED);
-    const char *text = flags.count > 0 ? fc_desc_scalar(reader->describer, flags.items) : NULL;
+    const char *text = flags.count > 0 ? fc_desc_scalar(reader->describer, flags.items) : nullptr;
     if (fc_desc_flag(text) == FC_DESC_YES)
         reader->conditions->tax = FC_TAX_INCLUDED;
     else if (fc_desc_flag(text) == FC_DESC_NO)
@@ -409,8 +409,8 @@ static bool is_unread(struct fc_describer *describer, struct fc_desc_object *mem
                                               "warranty",
                                               "potentialAction",
                                               "popRelationship",
-                                              NULL};
-    static const char *const anyone[] = {"Business", "Enduser", NULL};
+                                              nullptr};
+    static const char *const anyone[] = {"Business", "Enduser", nullptr};
     const enum fc_property property = member->property;
     const char *name = member->name->local;
     if (property == FC_PROP_CONSTRAINT || property == FC_PROP_PERIOD ||

@@ -6,7 +6,7 @@ static void read_members(struct fc_describer *describer, const struct fc_desc_no
     for (uint32_t i = 0; i < node->objects.count && fc_desc_spend_budget(describer); i++) {
         struct fc_desc_object *member = &node->objects.items[i];
         const enum fc_property property = member->property;
-        const char **text = NULL;
+        const char **text = nullptr;
         if (property == FC_PROP_VALUE)
             text = &quantity->value;
         else if (property == FC_PROP_MINIMUM)
@@ -30,7 +30,7 @@ struct fc_desc_quantity fc_desc_read_quantity(struct fc_describer *describer,
                                               struct fc_desc_objects objects)
 {
     if (objects.count == 0)
-        return (struct fc_desc_quantity){0};
+        return (struct fc_desc_quantity){};
     struct fc_desc_quantity quantity = {.object = &objects.items[0]};
     const struct fc_desc_node *node = fc_desc_node_of(describer, quantity.object);
     if (node) {
@@ -38,7 +38,7 @@ struct fc_desc_quantity fc_desc_read_quantity(struct fc_describer *describer,
     } else {
         quantity.value = fc_desc_scalar(describer, quantity.object);
         if (!quantity.value)
-            quantity.object = NULL;
+            quantity.object = nullptr;
     }
     /* Of two values of one property, either could be meant. */
     if (objects.count > 1 && objects.items[1].name == objects.items[0].name)

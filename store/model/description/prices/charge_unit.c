@@ -40,7 +40,7 @@ static struct fc_price_unit_parts parts_of(const char *text)
 /* Whether it counts "one" of UN/CEFACT, which is whatever the price is for. */
 static bool counts_pieces(const struct fc_price_unit_parts *parts)
 {
-    static const char *const codes[] = {"C62", "H87", "EA", "each", NULL};
+    static const char *const codes[] = {"C62", "H87", "EA", "each", nullptr};
     if (!parts->term)
         return false;
     /* The code may follow a number, as in "10 C62". */
@@ -102,7 +102,7 @@ static const char *apply_quantity(struct fc_describer *describer, const char *un
     const bool periods_differ =
         base.period && reference.period && strcmp(base.period, reference.period) != 0;
     if (things_differ || periods_differ)
-        return NULL;
+        return nullptr;
     if (reference.is_fractional && base.counted.len == 0)
         return quantity;
     return join(describer, reference.counted.len > 0 ? reference.counted : base.counted,
@@ -132,13 +132,13 @@ bool fc_desc_read_charge_unit(struct fc_describer *describer, const struct fc_de
                               struct fc_charge *charge)
 {
     const char *unit = read_unit_and_quantity(describer, node, charge);
-    const char *period = NULL;
+    const char *period = nullptr;
     double number;
     if (!parts_of(unit).period)
         period = text_of(describer, node, FC_PROP_PRICE_PERIOD, charge);
     /* A bare number as the period is the length of the contract, not what the price is for. */
     if (is_number(period, &number))
-        period = NULL;
+        period = nullptr;
     /* TM Forum gives the number of periods separately: "3" and "month" become "3 month". */
     const char *periods = fc_desc_first_scalar(describer, node, FC_PROP_PRICE_PERIODS);
     if (period && periods && !(is_number(periods, &number) && (number == 1 || number == 0)))
@@ -154,5 +154,5 @@ bool fc_desc_read_charge_unit(struct fc_describer *describer, const struct fc_de
         unit = join(describer, fc_span_str(""), parts.period_text);
     if (unit)
         charge->written_unit = unit;
-    return period != NULL;
+    return period != nullptr;
 }

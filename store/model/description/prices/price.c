@@ -37,7 +37,7 @@ static void add_charge(struct collector *collector, struct fc_charge charge,
     struct fc_price_conditions *conditions = &charge.conditions;
     describer->failed |= !fc_charge_complete(describer->arena, &charge);
     if (charge.type == FC_CHARGE_ONCE && !charge.unit && conditions->band.basis == FC_BAND_MONTHS)
-        conditions->band = (struct fc_price_band){0};
+        conditions->band = (struct fc_price_band){};
     if (conditions->fixed_months > 0 && charge.is_number && !fc_charge_has_cost(&charge) &&
         charge.type != FC_CHARGE_ONCE && conditions->band.basis == FC_BAND_NONE) {
         conditions->band = (struct fc_price_band){FC_BAND_MONTHS, 0, conditions->fixed_months};
@@ -114,7 +114,7 @@ static void take_details(struct fc_describer *describer, const struct fc_desc_no
                          struct fc_charge *price)
 {
     struct fc_charge parent = *price;
-    parent.amount = NULL;
+    parent.amount = nullptr;
     const struct fc_charge details = fc_desc_read_charge(describer, node, &parent);
     fc_desc_charge_inherit(price, &details);
     price->role = details.role;
@@ -199,7 +199,7 @@ static void read_node(struct collector *collector, const struct fc_desc_node *no
     struct scope bundle = scope;
     if (fc_desc_has(node, FC_PROP_PRICE_COMPONENT) && scope.origin.is_loose) {
         bundle = new_group(collector, node, scope);
-        price.conditions.option = NULL; /* it describes the plan, and is no choice within it */
+        price.conditions.option = nullptr; /* it describes the plan, and is no choice within it */
     }
     bundle.is_in_bundle = true;
     read_links(collector, node, FC_PROP_PRICE_COMPONENT, &price, bundle);
@@ -231,7 +231,7 @@ static bool find_payment(struct fc_describer *describer, struct fc_desc_node *no
         charge.currency = fc_desc_first_scalar(describer, node, FC_PROP_UNIT);
     if (charge.amount)
         add_charge(ctx, charge, (struct fc_charge_origin){.is_loose = true});
-    return charge.amount != NULL;
+    return charge.amount != nullptr;
 }
 
 /* Reads the charges from the first source that has any: the offer's price properties, the data of
@@ -241,7 +241,7 @@ static struct fc_desc_list read_charges(struct fc_describer *describer)
     struct collector collector = {.describer = describer};
     const struct fc_charge_origin loose = {.is_loose = true};
     const bool is_plan = fc_stmt_has_type_named(describer->subject->source, "Offer");
-    read_node(&collector, describer->subject, &(struct fc_charge){0},
+    read_node(&collector, describer->subject, &(struct fc_charge){},
               (struct scope){.origin.is_loose = !is_plan, .levels = PRICE_LEVELS_MAX});
 
     if (collector.charges.count == 0 && describer->dialect == &fc_vocabulary_ocean) {
@@ -299,7 +299,7 @@ static const char *first_cost(struct fc_desc_list charges)
         if (fc_charge_is_due(&items[i]) && items[i].amount &&
             (strpbrk(items[i].amount, "123456789") || fc_charge_has_cost(&items[i])))
             return items[i].amount;
-    return NULL;
+    return nullptr;
 }
 
 static bool has_free_type(struct fc_describer *describer, const struct fc_desc_node *node)
@@ -325,11 +325,11 @@ static const char *read_pricing(struct fc_describer *describer)
 {
     struct fc_desc_objects objects =
         fc_desc_objects_of(describer, describer->subject, FC_PROP_PRICING);
-    struct fc_desc_list addresses = {0};
+    struct fc_desc_list addresses = {};
     fc_desc_add_addresses(describer, &addresses, describer->subject, FC_PROPS(FC_PROP_PRICING),
                           false);
     if (objects.count == 0)
-        return NULL;
+        return nullptr;
     if (addresses.count > 0) {
         const char *address = *(const char **)addresses.items;
         /* If a URL member holds something other than a URL, the description is used instead. */
@@ -364,7 +364,7 @@ void fc_describe_price(struct fc_describer *describer)
                                           "the price type is \"free\", so the price %s is ignored",
                                           cost));
     } else if (charges.count > 0 && !describer->failed) {
-        about->has_cost = cost != NULL;
+        about->has_cost = cost != nullptr;
         form_plans(describer, charges);
     }
     const struct fc_desc_search search = {.via = FC_PROPS(FC_PROP_PLAN, FC_PROP_OFFER),

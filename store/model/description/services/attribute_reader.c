@@ -32,7 +32,7 @@ static void add_value(struct finding *finding, struct fc_attribute_value value)
 
 static struct fc_attribute_value result_of(const struct finding *finding)
 {
-    return finding->is_spoiled ? (struct fc_attribute_value){0} : finding->value;
+    return finding->is_spoiled ? (struct fc_attribute_value){} : finding->value;
 }
 
 static void add_text(struct fc_describer *describer, struct finding *finding, const char *text,
@@ -62,17 +62,17 @@ static struct fc_desc_object *find_member(const struct fc_desc_node *node, const
     for (uint32_t i = 0; node && i < node->objects.count; i++)
         if (fc_is_one_of(node->objects.items[i].name->local, names))
             return &node->objects.items[i];
-    return NULL;
+    return nullptr;
 }
 
 static const char *member_text(struct fc_describer *describer, const struct fc_desc_node *node,
                                const char *const *names)
 {
     struct fc_desc_object *member = find_member(node, names);
-    return member ? fc_desc_scalar(describer, member) : NULL;
+    return member ? fc_desc_scalar(describer, member) : nullptr;
 }
 
-#define NAMES(...)  ((const char *const[]){__VA_ARGS__, NULL})
+#define NAMES(...)  ((const char *const[]){__VA_ARGS__, nullptr})
 #define VALUE_NAMES NAMES("value", "quantityValue", "numericValue")
 #define UNIT_NAMES  NAMES("unit", "applicableUnit", "hasUnit", "unitText", "unitCode")
 
@@ -89,7 +89,7 @@ static void read_path_end(struct fc_describer *describer, struct fc_desc_object 
     const char *unit = member_text(describer, node, UNIT_NAMES);
     if (text && definition->type == FC_ATTRIBUTE_FLAG &&
         fc_span_is_made_of(fc_span_str(text), "0123456789."))
-        text = strtod(text, NULL) == 1 ? "yes" : "no";
+        text = strtod(text, nullptr) == 1 ? "yes" : "no";
     else if (text && definition->type == FC_ATTRIBUTE_CODE && fc_iri_ok(text))
         text = fc_iri_local(text);
     else if (text && definition->unit == FC_UNIT_GIGABYTES && !unit &&
@@ -120,7 +120,8 @@ static void read_path(struct fc_describer *describer, const struct fc_desc_node 
         struct fc_desc_object *object = &node->objects.items[i];
         if (!is_named(object, name))
             continue;
-        const struct fc_desc_node *next = path.len > 0 ? fc_desc_node_of(describer, object) : NULL;
+        const struct fc_desc_node *next =
+            path.len > 0 ? fc_desc_node_of(describer, object) : nullptr;
         if (path.len == 0)
             read_path_end(describer, object, finding);
         else if (next && !is_target(describer, next))
@@ -151,7 +152,7 @@ static void read_properties(struct fc_describer *describer, const struct fc_desc
 static void read_node(struct fc_describer *describer, const struct fc_desc_node *node,
                       bool has_paths, struct finding *finding)
 {
-    const char *paths = has_paths ? fc_attributes[finding->attribute].paths : NULL;
+    const char *paths = has_paths ? fc_attributes[finding->attribute].paths : nullptr;
     read_properties(describer, node, finding);
     for (struct fc_span rest = fc_span_str(paths ? paths : "");
          rest.len > 0 && !finding->is_stated;)
@@ -203,7 +204,7 @@ static void set_value(struct fc_describer *describer, const struct finding *find
         about->attributes = fc_desc_alloc(describer, sizeof *about->attributes);
         if (!about->attributes)
             return;
-        *about->attributes = (struct fc_attribute_values){0};
+        *about->attributes = (struct fc_attribute_values){};
     }
     about->attributes->of[finding->attribute] = finding->value;
 }
@@ -258,7 +259,7 @@ void fc_describe_attributes(struct fc_describer *describer)
     const struct fc_desc_objects flavours =
         fc_desc_objects_of(describer, describer->subject, FC_PROP_FLAVOUR);
     const struct fc_desc_node *flavour =
-        flavours.count == 1 ? fc_desc_node_of(describer, flavours.items) : NULL;
+        flavours.count == 1 ? fc_desc_node_of(describer, flavours.items) : nullptr;
     uint32_t stated = describer->own_attributes;
     if (flavours.count > 1)
         read_flavours(describer, flavours);

@@ -31,7 +31,7 @@ static void add_value(struct fc_describer *describer, struct fc_desc_list *categ
 void fc_describe_categories(struct fc_describer *describer)
 {
     struct fc_description *about = describer->result;
-    struct fc_desc_list categories = {0};
+    struct fc_desc_list categories = {};
     if (strcmp(about->kind, "service") != 0)
         return;
 

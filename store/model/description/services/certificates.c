@@ -24,10 +24,10 @@ static const struct fc_code *find_scheme(struct fc_describer *describer, struct 
 
 static struct fc_desc_value value_named(struct fc_describer *describer, const char *text)
 {
-    struct fc_desc_text *label = text ? fc_desc_alloc(describer, sizeof *label) : NULL;
+    struct fc_desc_text *label = text ? fc_desc_alloc(describer, sizeof *label) : nullptr;
     if (!label)
-        return (struct fc_desc_value){0};
-    *label = (struct fc_desc_text){text, NULL};
+        return (struct fc_desc_value){};
+    *label = (struct fc_desc_text){text, nullptr};
     return (struct fc_desc_value){.labels = {label, 1}};
 }
 
@@ -43,12 +43,12 @@ static bool is_qualified(const char *text)
 static const struct fc_code *scheme_of(struct fc_describer *describer,
                                        const struct fc_desc_value *name)
 {
-    const struct fc_code *scheme = NULL;
+    const struct fc_code *scheme = nullptr;
     for (uint32_t i = 0; i < name->labels.count; i++) {
         const char *text = name->labels.items[i].text;
         const struct fc_code *named = find_scheme(describer, fc_span_str(text));
         if (!named && is_qualified(text))
-            return NULL;
+            return nullptr;
         scheme = scheme ? scheme : named;
     }
     if (name->labels.count > 0 || !name->iri)
@@ -133,7 +133,7 @@ static const char *auditor_of(struct fc_describer *describer, const struct fc_de
     if (objects.count == 0)
         objects = fc_desc_objects_of(describer, node, FC_PROP_ISSUER);
     if (objects.count == 0)
-        return NULL;
+        return nullptr;
     const struct fc_desc_texts names =
         fc_desc_names(describer, fc_desc_node_of(describer, objects.items));
     return names.count > 0 ? names.items[0].text : fc_desc_scalar(describer, objects.items);
@@ -154,7 +154,7 @@ static const char *read_date(struct fc_describer *describer, const struct fc_des
     const bool is_end = property == FC_PROP_VALID_UNTIL || property == FC_PROP_END;
     const char *date = fc_desc_read_date(describer, node, property, is_end);
     const struct fc_desc_objects objects =
-        date ? (struct fc_desc_objects){0} : fc_desc_objects_of(describer, node, property);
+        date ? (struct fc_desc_objects){} : fc_desc_objects_of(describer, node, property);
     for (uint32_t i = 0; i < objects.count; i++)
         leave_unread(&objects.items[i], certificate);
     return date;
@@ -168,7 +168,7 @@ static void read_validity(struct fc_describer *describer, const struct fc_desc_n
 {
     struct fc_desc_objects periods = fc_desc_objects_of(describer, node, FC_PROP_VALIDITY);
     const struct fc_desc_node *period = periods.count > 0 ? periods.items[0].node : node;
-    out->inactive = fc_desc_status(describer, node, FC_UNREAD_CERTIFICATE) != NULL;
+    out->inactive = fc_desc_status(describer, node, FC_UNREAD_CERTIFICATE) != nullptr;
     out->valid_from = read_date(describer, node, FC_PROP_VALID_FROM, out);
     out->valid_until = read_date(describer, node, FC_PROP_VALID_UNTIL, out);
     if (!out->valid_from)
@@ -188,7 +188,7 @@ static void add_stated(struct fc_describer *describer, struct claims *claims,
                        struct fc_desc_object *object)
 {
     const struct fc_desc_node *node = fc_desc_node_of(describer, object);
-    struct fc_desc_certificate certificate = {0};
+    struct fc_desc_certificate certificate = {};
     if (!fc_desc_value(describer, object, FC_DESC_NO_CODES, &certificate.name))
         return;
     if (node && node != describer->subject) {
@@ -197,7 +197,7 @@ static void add_stated(struct fc_describer *describer, struct claims *claims,
         read_validity(describer, node, &certificate);
     }
     if (!fc_desc_is_web_url(certificate.url))
-        certificate.url = fc_desc_is_web_url(certificate.name.iri) ? certificate.name.iri : NULL;
+        certificate.url = fc_desc_is_web_url(certificate.name.iri) ? certificate.name.iri : nullptr;
     if (!add_claim(describer, claims, certificate))
         object->unread = FC_UNREAD_CERTIFICATE;
 }
@@ -206,9 +206,10 @@ static void add_stated(struct fc_describer *describer, struct claims *claims,
 static void add_label_level(struct fc_describer *describer, struct claims *claims,
                             struct fc_desc_object *object)
 {
-    struct fc_desc_certificate certificate = {0};
+    struct fc_desc_certificate certificate = {};
     const char *level = fc_desc_scalar(describer, object);
-    const char *name = level ? fc_desc_printf(describer, "Gaia-X Label Level %.40s", level) : NULL;
+    const char *name =
+        level ? fc_desc_printf(describer, "Gaia-X Label Level %.40s", level) : nullptr;
     if (name && fc_desc_value(describer, object, FC_DESC_NO_CODES, &certificate.name)) {
         certificate.scheme = find_scheme(describer, fc_span_str(name));
         add_claim(describer, claims, certificate);
@@ -224,17 +225,17 @@ static void add_characteristic(struct fc_describer *describer, struct claims *cl
     struct fc_desc_objects titles = fc_desc_objects_of(describer, node, FC_PROP_TITLE);
     struct fc_desc_objects values =
         fc_desc_objects_of(describer, node, FC_PROP_CHARACTERISTIC_VALUE);
-    const char *name = titles.count > 0 ? titles.items[0].text : NULL;
+    const char *name = titles.count > 0 ? titles.items[0].text : nullptr;
     if (!name || values.count == 0)
         return;
     if (strncmp(name, prefix, strlen(prefix)) == 0)
         name += strlen(prefix);
     struct fc_desc_certificate certificate = {.scheme = find_scheme(describer, fc_span_str(name))};
-    const char *value = certificate.scheme ? fc_desc_scalar(describer, values.items) : NULL;
+    const char *value = certificate.scheme ? fc_desc_scalar(describer, values.items) : nullptr;
     if (!fc_desc_is_web_url(value) && fc_desc_flag(value) != FC_DESC_YES)
         return;
     certificate.name = value_named(describer, name);
-    certificate.url = fc_desc_is_web_url(value) ? value : NULL;
+    certificate.url = fc_desc_is_web_url(value) ? value : nullptr;
     read_validity(describer, node, &certificate);
     add_claim(describer, claims, certificate);
 }
@@ -294,7 +295,7 @@ static int compare_certificates(const void *a, const void *b)
 
 void fc_describe_certificates(struct fc_describer *describer)
 {
-    struct claims claims = {0};
+    struct claims claims = {};
     struct fc_desc_objects objects =
         fc_desc_objects_of(describer, describer->subject, FC_PROP_LABEL_LEVEL);
     for (uint32_t i = 0; i < objects.count; i++)

@@ -48,7 +48,7 @@ static void add_text(struct fc_describer *describer, struct fc_desc_object *obje
 
 void fc_describe_exit_terms(struct fc_describer *describer)
 {
-    struct fc_desc_list terms[FC_EXIT_TERMS] = {0};
+    struct fc_desc_list terms[FC_EXIT_TERMS] = {};
     /* FC_PROP_PORTABILITY links the offer to its exit terms. A service may also state terms
      * directly, without such a link. */
     struct fc_desc_objects objects =

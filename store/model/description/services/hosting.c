@@ -81,7 +81,7 @@ static bool add_countries(struct fc_describer *describer, struct sites *sites, c
 static const char *site_text(struct fc_describer *describer, struct fc_desc_object *object,
                              const struct fc_desc_node *node)
 {
-    const char *text = node ? NULL : fc_desc_scalar(describer, object);
+    const char *text = node ? nullptr : fc_desc_scalar(describer, object);
     for (const enum fc_property *property =
              FC_PROPS(FC_PROP_COUNTRY, FC_PROP_LOCALITY, FC_PROP_TITLE);
          !text && *property; property++)
@@ -95,12 +95,14 @@ static void locate(struct fc_describer *describer, struct sites *sites,
                    const char *country)
 {
     const struct fc_desc_node *node = fc_desc_node_of(describer, object);
-    struct fc_desc_site site = {.country = country && strlen(country) == 2 ? country : NULL};
+    struct fc_desc_site site = {.country = country && strlen(country) == 2 ? country : nullptr};
     if (sites->is_further)
         return;
-    if (!node && !country && object->text && fc_town_find(fc_span_str(object->text), NULL).country)
+    if (!node && !country && object->text &&
+        fc_town_find(fc_span_str(object->text), nullptr).country)
         site.town = object->text;
-    site = fc_desc_read_site(describer, node, holder == describer->subject ? NULL : holder, site);
+    site =
+        fc_desc_read_site(describer, node, holder == describer->subject ? nullptr : holder, site);
     if (site.town || site.has_point)
         fc_desc_append(describer, &sites->located, &site, sizeof site);
 }
@@ -140,7 +142,7 @@ static void add_site(struct fc_describer *describer, struct sites *sites,
         add_unknown(sites, object);
         return;
     }
-    const char *address_country = node && !is_europe ? fc_desc_country(describer, node) : NULL;
+    const char *address_country = node && !is_europe ? fc_desc_country(describer, node) : nullptr;
 
     /* The country in the site's address is preferred to the one that its text names. Without
      * either, the text may still be a list of countries. If it is not, the site's country is
@@ -221,7 +223,7 @@ static bool follow_link(struct fc_describer *describer, struct sites *sites,
     const char *text = link->node ? fc_desc_id(link->node) : link->text;
     const bool is_name = link->text && !fc_iri_ok(text) && !reach.is_in_a_place;
     if (!node && is_host && (is_name || fc_desc_country_of_text(text, false))) {
-        add_site(describer, sites, link, NULL);
+        add_site(describer, sites, link, nullptr);
         return true;
     }
     if (node == describer->subject)
@@ -297,7 +299,7 @@ static void add_further_site(void *ctx, const struct fc_walk_step *step)
 static void visit_unlinked_resources(struct fc_describer *describer, struct sites *sites)
 {
     const uint32_t offer_issuer =
-        fc_stmt_issuer_bit(describer->credential ? describer->credential->source : NULL);
+        fc_stmt_issuer_bit(describer->credential ? describer->credential->source : nullptr);
     for (uint32_t i = 0; i < describer->statements->subject_count; i++) {
         const struct fc_stmt_subject *subject = &describer->statements->subjects[i];
         struct fc_desc_node *node = &describer->nodes[subject->node->number];
@@ -313,7 +315,7 @@ static void visit_unlinked_resources(struct fc_describer *describer, struct site
 
 void fc_describe_hosting(struct fc_describer *describer)
 {
-    struct sites sites = {0};
+    struct sites sites = {};
     if (!fc_document_is_offer(fc_span_str(describer->result->kind)))
         return;
     describer->visit_mark++; /* starts a traversal with no node visited */

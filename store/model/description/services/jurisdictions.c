@@ -38,19 +38,19 @@ static bool is_none(const struct fc_desc_object *object)
 /* Returns the country of a text or an address, or NULL if it is unknown. */
 static const char *country_of(struct fc_describer *describer, struct fc_desc_object *object)
 {
-    const char *text = object->node ? NULL : object->text;
-    const char *code = text ? fc_country_of_site(fc_span_str(text)) : NULL;
+    const char *text = object->node ? nullptr : object->text;
+    const char *code = text ? fc_country_of_site(fc_span_str(text)) : nullptr;
     /* "Europe" must stay unknown, and the fallback below would read it as the EU. */
     const char *name = object->node ? fc_desc_id(object->node) : text;
     if (code || (name && fc_country_is_continent(fc_span_str(name)))) {
-        object->is_used = code != NULL;
+        object->is_used = code != nullptr;
         return code;
     }
     /* An address in "Europe", or in several countries, does not say whose law applies. */
-    struct fc_desc_list countries = {0};
+    struct fc_desc_list countries = {};
     if (!fc_desc_all_countries(describer, fc_desc_node_of(describer, object), &countries) ||
         fc_desc_dedup_strings(describer, &countries).count > 1)
-        return NULL;
+        return nullptr;
     return fc_desc_country_of(describer, object);
 }
 
@@ -187,7 +187,7 @@ static const struct fc_desc_node *provider_node(const struct fc_describer *descr
                                                 uint32_t index)
 {
     const struct fc_stmt_node *source = describer->result->providers.items[index].node;
-    return source ? &describer->nodes[source->number] : NULL;
+    return source ? &describer->nodes[source->number] : nullptr;
 }
 
 /* Adds each provider. The main subject counts as one if it is a company, or if it is an offer that
@@ -212,7 +212,7 @@ static bool is_own_provider(struct fc_describer *describer, struct fc_desc_objec
     const char *text = link->node ? fc_desc_id(link->node) : link->text;
     for (uint32_t i = 0; i < describer->result->providers.count; i++) {
         const struct fc_desc_agent *provider = &describer->result->providers.items[i];
-        const char *name = provider->names.count > 0 ? provider->names.items[0].text : NULL;
+        const char *name = provider->names.count > 0 ? provider->names.items[0].text : nullptr;
         if (node ? provider->node == node->source
                  : text && (fc_desc_compare(text, provider->iri) == 0 ||
                             fc_desc_compare(text, name) == 0))

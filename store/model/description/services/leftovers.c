@@ -47,7 +47,7 @@ static void add_code(struct fc_describer *describer, struct countries *countries
 
 static const char *text_of(struct fc_describer *describer, const struct fc_walk_step *step)
 {
-    const char *text = step->target ? NULL : fc_desc_scalar(describer, step->object);
+    const char *text = step->target ? nullptr : fc_desc_scalar(describer, step->object);
     for (const enum fc_property *property =
              FC_PROPS(FC_PROP_COUNTRY, FC_PROP_LEGAL_NAME, FC_PROP_TITLE, FC_PROP_LABEL,
                       FC_PROP_LOCALITY, FC_PROP_VALUE);
@@ -153,7 +153,7 @@ static void check_value(struct leftovers *leftovers, const struct fc_walk_step *
     if (!text)
         return;
     const enum fc_place_hint hint = hint_of(leftovers->describer, step);
-    const char *code = NULL;
+    const char *code = nullptr;
     if (hint != FC_HINT_NONE)
         code = fc_desc_country_of_text(text, hint == FC_HINT_PLACE);
     else if (object->len > 3 || strcmp(text, "USA") == 0)
@@ -161,7 +161,7 @@ static void check_value(struct leftovers *leftovers, const struct fc_walk_step *
     /* In an unknown property, a word of two small letters is no country: "no", "in". */
     if (code && object->len <= 3 && !is_place_property(object->property) &&
         !fc_ascii_upper(text[1]))
-        code = NULL;
+        code = nullptr;
     if (code || (hint == FC_HINT_PLACE && !is_no_place(step, text)))
         add_leftover(leftovers, step, code);
 }
@@ -208,7 +208,7 @@ static void check_statement(void *ctx, const struct fc_walk_step *step)
     if (step->object->unread != FC_UNREAD_NONE)
         list_unread(leftovers, step, step->object->unread);
     if (step->is_cut) {
-        add_leftover(leftovers, step, NULL);
+        add_leftover(leftovers, step, nullptr);
         return;
     }
     const bool is_unknown = property == FC_PROP_OTHER || property == FC_PROP_VALUE ||
@@ -224,7 +224,7 @@ static void check_statement(void *ctx, const struct fc_walk_step *step)
 static struct fc_desc_strings only_set(const struct countries *countries)
 {
     if (countries->has_unknown || countries->placed == 0)
-        return (struct fc_desc_strings){0};
+        return (struct fc_desc_strings){};
     return (struct fc_desc_strings){(const char *const *)countries->codes.items,
                                     countries->codes.count};
 }

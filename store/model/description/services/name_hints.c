@@ -29,10 +29,10 @@ enum fc_place_hint fc_place_hint(const char *name)
     static const char *const places[] = {
         "country",    "countries",   "jurisdiction", "jurisdictions", "law",       "location",
         "locations",  "region",      "regions",      "site",          "sites",     "residency",
-        "datacenter", "datacenters", "datacentre",   "datacentres",   "territory", NULL};
+        "datacenter", "datacenters", "datacentre",   "datacentres",   "territory", nullptr};
     static const char *const hints[] = {"backup",    "backups", "hosted",   "hosting",  "stored",
                                         "processed", "located", "replica",  "mirror",   "center",
-                                        "centre",    "place",   "transfer", "recovery", NULL};
+                                        "centre",    "place",   "transfer", "recovery", nullptr};
     enum fc_place_hint hint = FC_HINT_NONE;
     for (struct fc_span word = take_word(&name); word.len > 0; word = take_word(&name))
         if (is_one_of(word, places))
@@ -46,7 +46,7 @@ bool fc_name_hints_at_validity(const char *name)
 {
     static const char *const words[] = {"status",  "state",     "valid",   "validity",   "until",
                                         "expires", "expired",   "expiry",  "expiration", "end",
-                                        "revoked", "suspended", "planned", "pending",    NULL};
+                                        "revoked", "suspended", "planned", "pending",    nullptr};
     for (struct fc_span word = take_word(&name); word.len > 0; word = take_word(&name))
         if (is_one_of(word, words))
             return true;

@@ -2,8 +2,6 @@
 #ifndef FC_STORE_MODEL_DESCRIPTION_SERVICES_NAME_HINTS_H
 #define FC_STORE_MODEL_DESCRIPTION_SERVICES_NAME_HINTS_H
 
-#include <stdbool.h>
-
 enum fc_place_hint {
     FC_HINT_NONE,  /* "GB" may be a unit here, and "NO" an answer */
     FC_HINT_MAYBE, /* "backupIn": a code is a country, but another text may be anything */

@@ -12,12 +12,12 @@ static struct fc_desc_object *find_member(const struct fc_desc_node *node, const
     for (uint32_t i = 0; node && i < node->objects.count; i++)
         if (strcmp(node->objects.items[i].name->local, name) == 0)
             return &node->objects.items[i];
-    return NULL;
+    return nullptr;
 }
 
 static bool read_number(struct fc_describer *describer, struct fc_desc_object *object, double *out)
 {
-    const char *text = object ? fc_desc_scalar(describer, object) : NULL;
+    const char *text = object ? fc_desc_scalar(describer, object) : nullptr;
     return text && fc_decimal_read(fc_span_str(text), out);
 }
 
@@ -28,7 +28,7 @@ static bool read_angle(struct fc_describer *describer, struct fc_desc_object *ob
         const char *name;
         double degrees;
     } parts[] = {{"minutes", 1.0 / 60}, {"seconds", 1.0 / 3600}, {"decimals", 1}};
-    const struct fc_desc_node *node = object ? object->node : NULL;
+    const struct fc_desc_node *node = object ? object->node : nullptr;
     if (!find_member(node, "degrees"))
         return read_number(describer, object, out);
     if (!read_number(describer, find_member(node, "degrees"), out))
@@ -77,7 +77,8 @@ struct fc_desc_site fc_desc_read_site(struct fc_describer *describer,
 {
     const struct fc_desc_objects addresses = fc_desc_objects_of(describer, place, FC_PROP_ADDRESS);
     const struct fc_desc_node *const nodes[] = {
-        place, addresses.count == 1 ? fc_desc_node_of(describer, addresses.items) : NULL, holder};
+        place, addresses.count == 1 ? fc_desc_node_of(describer, addresses.items) : nullptr,
+        holder};
     for (size_t i = 0; i < sizeof nodes / sizeof nodes[0]; i++) {
         if (!site.town && fc_desc_has(nodes[i], FC_PROP_LOCALITY))
             site.town = fc_desc_first_scalar(describer, nodes[i], FC_PROP_LOCALITY);

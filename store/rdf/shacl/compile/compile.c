@@ -58,7 +58,7 @@ static void add_notice(struct fc_shacl_reader *reader, const struct fc_shacl_sha
                        enum fc_shacl_notice_kind kind, const char *lead)
 {
     struct fc_shacl_shapes *shapes = reader->shapes;
-    struct fc_buf line = {0};
+    struct fc_buf line = {};
     put_shape_name(reader, shape->id, &line);
     fc_buf_text(&line, lead);
     fc_buf_put(&line, fc_buf_span(&reader->problem));
@@ -138,7 +138,7 @@ static struct fc_rdf_term read_first(const struct fc_shacl_reader *reader, fc_rd
 {
     struct fc_shacl_range values = fc_shacl_read_all(reader, id, keyword);
     return values.count > 0 ? fc_rdf_term(reader->graph.rdf, values.triples[0].o)
-                            : (struct fc_rdf_term){0};
+                            : (struct fc_rdf_term){};
 }
 
 /* Reads the texts and the hints for forms. They do not affect validation, so a wrong value never
@@ -157,7 +157,7 @@ static void read_annotations(struct fc_shacl_reader *reader, struct fc_shacl_sha
     bool is_numeric =
         order.text.data && fc_xsd_parse(&order, &value) && value.kind >= FC_XSD_INTEGER;
     if (is_numeric) {
-        double number = strtod((const char *)order.text.data, NULL);
+        double number = strtod((const char *)order.text.data, nullptr);
         shape->has_order = __builtin_isfinite(number);
         shape->order = shape->has_order ? number : 0;
     }
@@ -338,7 +338,7 @@ enum fc_err fc_shacl_compile(const struct fc_rdf *graph, const struct fc_rdf *ba
                              struct fc_shacl_shapes **out)
 {
     struct fc_shacl_shapes *shapes = calloc(1, sizeof *shapes);
-    *out = NULL;
+    *out = nullptr;
     if (!shapes)
         return FC_E_NOMEM;
     shapes->graph = graph;

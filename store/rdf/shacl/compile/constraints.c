@@ -61,7 +61,7 @@ static bool read_count(const struct draft *draft)
     if (!require(draft, is_integer && *text != '-',
                  "must be a non-negative integer without quotes"))
         return false;
-    draft->constraint->number = strtoull(text, NULL, 10); /* saturates */
+    draft->constraint->number = strtoull(text, nullptr, 10); /* saturates */
     return true;
 }
 
@@ -95,7 +95,7 @@ static bool read_pattern(const struct draft *draft)
     struct fc_shacl_shapes *shapes = reader->shapes;
     struct fc_rdf_term pattern = draft->constraint->parameter;
     fc_rdf_id flags = fc_shacl_read_one(reader, draft->shape->id, FC_SH_FLAGS);
-    const char *problem = NULL;
+    const char *problem = nullptr;
     if (!require(draft, pattern.kind == FC_RDF_LITERAL, "must be a string"))
         return false;
 
@@ -182,7 +182,7 @@ static bool read_closed(const struct draft *draft)
     struct fc_shacl_range properties = fc_shacl_read_all(reader, draft->shape->id, FC_SH_PROPERTY);
     struct fc_shacl_range lists =
         fc_shacl_read_all(reader, draft->shape->id, FC_SH_IGNORED_PROPERTIES);
-    struct fc_buf allowed = {0}; /* an array of fc_rdf_id */
+    struct fc_buf allowed = {}; /* an array of fc_rdf_id */
     if (!fc_shacl_read_flag(reader, draft->keyword, draft->value))
         return false;
 
@@ -222,7 +222,7 @@ static bool set_shapes(const struct draft *draft, int keyword, struct fc_shacl_l
     }
     draft->constraint->shapes = shapes;
     draft->constraint->shape_count = list.count;
-    return shapes != NULL;
+    return shapes != nullptr;
 }
 
 static bool read_shape_list(const struct draft *draft)
@@ -263,7 +263,7 @@ static bool read_siblings(const struct draft *draft, fc_rdf_id own_value_shape)
         }
     }
     draft->operands->siblings = siblings;
-    return siblings != NULL;
+    return siblings != nullptr;
 }
 
 /* Reads sh:qualifiedMinCount or sh:qualifiedMaxCount. Without an sh:qualifiedValueShape, the count

@@ -43,7 +43,7 @@ void *fc_shacl_reader_alloc(struct fc_shacl_reader *reader, size_t count, size_t
     void *memory = fc_arena_alloc(&reader->shapes->arena, count * item_bytes);
     if (!memory) {
         reader->failed = true;
-        return NULL;
+        return nullptr;
     }
     return memset(memory, 0, count * item_bytes);
 }
@@ -118,7 +118,7 @@ bool fc_shacl_read_list(struct fc_shacl_reader *reader, int keyword, fc_rdf_id h
     /* Count the cells. To detect a cycle (Brent's method), remember a cell at doubling intervals
      * and watch for it to come round again. */
     fc_rdf_id checkpoint = head;
-    *list = (struct fc_shacl_list){0};
+    *list = (struct fc_shacl_list){};
     for (fc_rdf_id cell = head; cell != reader->rdf_nil; count++) {
         if ((count & (count - 1)) == 0) /* 0 or a power of two */
             checkpoint = cell;
@@ -191,7 +191,7 @@ static bool read_subpath(struct fc_shacl_reader *reader, fc_rdf_id node, unsigne
                          size_t *total_parts, struct fc_shacl_path *path)
 {
     struct fc_rdf_term term = fc_rdf_term(reader->graph.rdf, node);
-    struct fc_shacl_list parts = {0};
+    struct fc_shacl_list parts = {};
     *path = (struct fc_shacl_path){.kind = FC_SHACL_PATH_PREDICATE, .id = node};
     if (term.kind == FC_RDF_LITERAL || node == reader->rdf_nil)
         return fc_shacl_reader_reject(reader, FC_SH_PATH, "must be an IRI or a path", node);
@@ -205,8 +205,8 @@ static bool read_subpath(struct fc_shacl_reader *reader, fc_rdf_id node, unsigne
         return false;
     }
     *total_parts += parts.count;
-    _Static_assert(FC_SHACL_PATH_DEPTH_MAX == 32 && FC_SHACL_PATH_PARTS_MAX == 1024,
-                   "the message states the limits");
+    static_assert(FC_SHACL_PATH_DEPTH_MAX == 32 && FC_SHACL_PATH_PARTS_MAX == 1024,
+                  "the message states the limits");
     if (depth >= FC_SHACL_PATH_DEPTH_MAX || *total_parts > FC_SHACL_PATH_PARTS_MAX) {
         return fc_shacl_reader_reject(reader, FC_SH_PATH,
                                       "contains itself, or has over 32 levels or 1,024 parts",
@@ -221,7 +221,7 @@ static bool read_subpath(struct fc_shacl_reader *reader, fc_rdf_id node, unsigne
             return false;
     path->parts = children;
     path->part_count = parts.count;
-    return children != NULL;
+    return children != nullptr;
 }
 
 bool fc_shacl_read_path(struct fc_shacl_reader *reader, fc_rdf_id node, struct fc_shacl_path *path)
@@ -235,7 +235,7 @@ const struct fc_shacl_shape *fc_shacl_read_reference(struct fc_shacl_reader *rea
 {
     if (!reader->terms[value].is_shape) {
         fc_shacl_reader_reject(reader, keyword, "must refer to a shape", value);
-        return NULL;
+        return nullptr;
     }
     return &reader->shapes->list[reader->terms[value].shape];
 }

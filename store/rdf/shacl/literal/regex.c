@@ -28,7 +28,7 @@ static int32_t convert_to_utf16(struct fc_regex *regex, struct fc_span text)
     if (!fc_reserve(regex->text, regex->text_cap, text.len + 1, 128))
         return -1;
     u_strFromUTF8WithSub(regex->text, (int32_t)text.len + 1, &len, (const char *)text.data,
-                         (int32_t)text.len, 0xfffd, NULL, &status);
+                         (int32_t)text.len, 0xfffd, nullptr, &status);
     return U_FAILURE(status) ? -1 : len;
 }
 
@@ -66,7 +66,7 @@ static enum fc_err open_translated(struct fc_regex *regex, struct fc_span source
     int32_t len = convert_to_utf16(regex, source);
     if (len < 0)
         return FC_E_NOMEM;
-    regex->icu = uregex_open(regex->text, len, 0, NULL, &status);
+    regex->icu = uregex_open(regex->text, len, 0, nullptr, &status);
     if (U_SUCCESS(status))
         return FC_OK;
     *problem = describe_status(status);
@@ -76,9 +76,9 @@ static enum fc_err open_translated(struct fc_regex *regex, struct fc_span source
 enum fc_err fc_regex_create(const char *pattern, const char *flags, struct fc_regex **out,
                             const char **problem)
 {
-    struct fc_buf source = {0};
+    struct fc_buf source = {};
     struct fc_regex *regex = calloc(1, sizeof *regex);
-    _Static_assert(FC_REGEX_PATTERN_BYTES_MAX == 16 * 1024, "the message states the limit");
+    static_assert(FC_REGEX_PATTERN_BYTES_MAX == 16 * 1024, "the message states the limit");
     if (strlen(pattern) > FC_REGEX_PATTERN_BYTES_MAX)
         *problem = "it is longer than 16 KiB";
     else
@@ -95,7 +95,7 @@ enum fc_err fc_regex_create(const char *pattern, const char *flags, struct fc_re
     fc_buf_finish(&source);
     if (err != FC_OK)
         fc_regex_destroy(regex);
-    *out = err == FC_OK ? regex : NULL;
+    *out = err == FC_OK ? regex : nullptr;
     return err;
 }
 
@@ -103,7 +103,7 @@ enum fc_err fc_regex_copy(const struct fc_regex *regex, struct fc_regex **out)
 {
     UErrorCode status = U_ZERO_ERROR;
     struct fc_regex *copy = calloc(1, sizeof *copy);
-    *out = NULL;
+    *out = nullptr;
     if (!copy)
         return FC_E_NOMEM;
     copy->pattern_bytes = regex->pattern_bytes;

@@ -41,7 +41,7 @@ static const char *escape_members(char letter)
     case 'c':
         return NAME_START "\\-.0-9\\u00B7\\u0300-\\u036F\\u203F\\u2040";
     default:
-        return NULL;
+        return nullptr;
     }
 }
 
@@ -56,7 +56,7 @@ static bool is_set_escape(char letter)
  * true for \P. */
 static void put_property(struct translation *state, bool negated)
 {
-    const char *end = *state->at == '{' ? strchr(state->at, '}') : NULL;
+    const char *end = *state->at == '{' ? strchr(state->at, '}') : nullptr;
     if (!end) {
         state->problem = "\\p needs a category in braces";
         return;
@@ -102,7 +102,7 @@ static void put_escape(struct translation *state)
         return;
     }
     state->at++;
-    const char *members = letter ? escape_members(c) : NULL;
+    const char *members = letter ? escape_members(c) : nullptr;
     if (members)
         fc_buf_format(state->out, "[%s%s]", fc_ascii_upper((uint8_t)c) ? "^" : "", members);
     else if (c == 'p' || c == 'P')
@@ -173,9 +173,9 @@ static void apply_inline_flags(struct translation *state)
 {
     size_t len = *state->at == '?' ? strspn(state->at + 1, "ism") : 0;
     if (len > 0) {
-        state->dot_all |= memchr(state->at + 1, 's', len) != NULL;
-        state->ignore_case |= memchr(state->at + 1, 'i', len) != NULL;
-        state->multiline |= memchr(state->at + 1, 'm', len) != NULL;
+        state->dot_all |= memchr(state->at + 1, 's', len) != nullptr;
+        state->ignore_case |= memchr(state->at + 1, 'i', len) != nullptr;
+        state->multiline |= memchr(state->at + 1, 'm', len) != nullptr;
     }
 }
 
@@ -210,11 +210,11 @@ const char *fc_regex_translate(const char *pattern, const char *flags, struct fc
 {
     struct translation state = {.at = pattern,
                                 .out = out,
-                                .dot_all = strchr(flags, 's') != NULL,
-                                .multiline = strchr(flags, 'm') != NULL,
-                                .ignore_case = strchr(flags, 'i') != NULL,
-                                .extended = strchr(flags, 'x') != NULL};
-    bool quoted = strchr(flags, 'q') != NULL;
+                                .dot_all = strchr(flags, 's') != nullptr,
+                                .multiline = strchr(flags, 'm') != nullptr,
+                                .ignore_case = strchr(flags, 'i') != nullptr,
+                                .extended = strchr(flags, 'x') != nullptr};
+    bool quoted = strchr(flags, 'q') != nullptr;
     if (flags[strspn(flags, "smixq")] != '\0')
         return "sh:flags may only contain s, m, i, x and q";
 
@@ -233,7 +233,7 @@ uint64_t fc_regex_compile_cost(const char *pattern, const char *flags)
 {
     /* ICU builds categories and case-insensitive classes from its Unicode tables, which is slow. */
     enum { CATEGORY_COST = 100, FOLDED_CLASS_COST = 1000 };
-    struct translation state = {.at = pattern, .ignore_case = strchr(flags, 'i') != NULL};
+    struct translation state = {.at = pattern, .ignore_case = strchr(flags, 'i') != nullptr};
     uint64_t cost = strlen(pattern);
     while (*state.at) {
         char c = *state.at++;

@@ -34,7 +34,7 @@ static const char *read_decimal(const char *text, struct decimal *out)
         out->fraction.len--;
     if (out->integer.len == 0 && out->fraction.len == 0)
         out->negative = false; /* -0 equals 0 */
-    return integer + fraction > 0 ? text + fraction : NULL;
+    return integer + fraction > 0 ? text + fraction : nullptr;
 }
 
 static int compare_decimals(const char *left, const char *right)
@@ -168,8 +168,8 @@ static const struct datatype {
     {"float", FC_XSD_FLOAT, 0, is_floating},
     {"nonNegativeInteger", FC_XSD_INTEGER, 0, is_integer, "0"},
     {"positiveInteger", FC_XSD_INTEGER, 0, is_integer, "1"},
-    {"nonPositiveInteger", FC_XSD_INTEGER, 0, is_integer, NULL, "0"},
-    {"negativeInteger", FC_XSD_INTEGER, 0, is_integer, NULL, "-1"},
+    {"nonPositiveInteger", FC_XSD_INTEGER, 0, is_integer, nullptr, "0"},
+    {"negativeInteger", FC_XSD_INTEGER, 0, is_integer, nullptr, "-1"},
     {"long", FC_XSD_INTEGER, 0, is_integer, "-9223372036854775808", "9223372036854775807"},
     {"int", FC_XSD_INTEGER, 0, is_integer, "-2147483648", "2147483647"},
     {"short", FC_XSD_INTEGER, 0, is_integer, "-32768", "32767"},
@@ -202,12 +202,12 @@ static const struct datatype *find_datatype(struct fc_span iri)
 {
     size_t prefix = sizeof FC_XSD - 1;
     if (!fc_span_begins(iri, fc_span(FC_XSD, prefix)))
-        return NULL;
+        return nullptr;
     struct fc_span name = fc_span(iri.data + prefix, iri.len - prefix);
     for (size_t i = 0; i < sizeof datatypes / sizeof *datatypes; i++)
         if (fc_span_eq(name, fc_span_str(datatypes[i].name)))
             return &datatypes[i];
-    return NULL;
+    return nullptr;
 }
 
 static bool parse_lexical_form(const struct datatype *type, const char *text,
@@ -256,8 +256,8 @@ static enum fc_xsd_order order_of(int sign)
 static double promote(const struct fc_xsd_value *value, enum fc_xsd_kind to)
 {
     const char *text = (const char *)value->text.data;
-    return to == FC_XSD_FLOAT || value->kind == FC_XSD_FLOAT ? strtof(text, NULL)
-                                                             : strtod(text, NULL);
+    return to == FC_XSD_FLOAT || value->kind == FC_XSD_FLOAT ? strtof(text, nullptr)
+                                                             : strtod(text, nullptr);
 }
 
 static enum fc_xsd_order compare_numbers(const struct fc_xsd_value *a, const struct fc_xsd_value *b)

@@ -132,7 +132,7 @@ static bool read_zone(const char **at, struct fc_xsd_time *out)
 bool fc_xsd_instant_parse(const char *text, unsigned parts, struct fc_xsd_time *out)
 {
     bool has_date = parts & (FC_XSD_YEAR | FC_XSD_MONTH | FC_XSD_DAY);
-    *out = (struct fc_xsd_time){0};
+    *out = (struct fc_xsd_time){};
     if (has_date && !read_date(&text, parts, out))
         return false;
     if (parts & FC_XSD_CLOCK) {
@@ -169,7 +169,7 @@ static int64_t read_unit(const char **at, char designator, struct fc_xsd_time *o
 bool fc_xsd_duration_parse(const char *text, unsigned parts, struct fc_xsd_time *out)
 {
     int64_t sign = accept(&text, '-') ? -1 : 1, months = 0, seconds = 0;
-    *out = (struct fc_xsd_time){0};
+    *out = (struct fc_xsd_time){};
     if (!accept(&text, 'P'))
         return false;
 

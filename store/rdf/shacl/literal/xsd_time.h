@@ -2,7 +2,6 @@
 #ifndef FC_STORE_RDF_SHACL_LITERAL_XSD_TIME_H
 #define FC_STORE_RDF_SHACL_LITERAL_XSD_TIME_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum fc_xsd_order { FC_XSD_LESS, FC_XSD_EQUAL, FC_XSD_GREATER, FC_XSD_UNORDERED };

@@ -22,8 +22,8 @@ enum {
 static const struct datatype {
     const char *iri, *words, *example;
 } datatypes[] = {
-    {FC_XSD "string", "plain text without a language tag", NULL},
-    {FC_RDF_NS "langString", "text with a language tag", NULL},
+    {FC_XSD "string", "plain text without a language tag", nullptr},
+    {FC_RDF_NS "langString", "text with a language tag", nullptr},
     {FC_XSD "date", "a date", "2026-03-31"},
     {FC_XSD "dateTime", "a date and time", "2026-03-31T10:00:00Z"},
     {FC_XSD "dateTimeStamp", "a date and time with a time zone", "2026-03-31T10:00:00Z"},
@@ -60,13 +60,13 @@ static const struct datatype *find_datatype(struct fc_span iri)
     for (size_t i = 0; i < sizeof datatypes / sizeof datatypes[0]; i++)
         if (fc_span_eq(iri, fc_span_str(datatypes[i].iri)))
             return &datatypes[i];
-    return NULL;
+    return nullptr;
 }
 
 const char *fc_phrase_datatype_example(struct fc_span datatype)
 {
     const struct datatype *known = find_datatype(datatype);
-    return known ? known->example : NULL;
+    return known ? known->example : nullptr;
 }
 
 void fc_phrase_add(struct fc_violation_phrase *phrase, const char *text)

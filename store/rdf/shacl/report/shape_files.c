@@ -70,7 +70,7 @@ static enum fc_err parse_file(struct loader *loader, const struct fc_shape_file 
                               struct fc_error *error)
 {
     const struct fc_rdf_from from = {.base = file->base, .contexts = loader->contexts};
-    struct fc_buf converted = {0};
+    struct fc_buf converted = {};
     struct fc_span text;
     enum fc_err err = fc_decode(file->bytes, &converted, &text);
     if (err == FC_OK) {
@@ -134,9 +134,9 @@ static enum fc_err collect_outline_iris(struct loader *loader, size_t index,
  * only if the file is used. */
 static enum fc_err make_outline(struct loader *loader, size_t index)
 {
-    struct fc_rdf *rdf = NULL;
-    struct fc_rdf_diagnostics diagnostics = {0};
-    struct fc_error error = {0};
+    struct fc_rdf *rdf = nullptr;
+    struct fc_rdf_diagnostics diagnostics = {};
+    struct fc_error error = {};
     if (loader->outlines[index].is_built)
         return FC_OK;
     loader->outlines[index].is_built = true;
@@ -155,7 +155,7 @@ static enum fc_err make_outline(struct loader *loader, size_t index)
 
 static struct fc_span last_segment(struct fc_span path)
 {
-    const uint8_t *slash = path.len > 0 ? memrchr(path.data, '/', path.len) : NULL;
+    const uint8_t *slash = path.len > 0 ? memrchr(path.data, '/', path.len) : nullptr;
     return slash ? fc_span(slash + 1, (size_t)(path.data + path.len - slash - 1)) : path;
 }
 
@@ -275,7 +275,7 @@ static enum fc_err choose_files(struct loader *loader)
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < loader->count; i++) {
         loader->files[i].used = false;
-        loader->files[i].imported_as = NULL;
+        loader->files[i].imported_as = nullptr;
     }
 
     for (size_t i = 0; i < loader->count && err == FC_OK; i++)
@@ -305,7 +305,7 @@ static enum fc_err merge_file(struct loader *loader, const struct fc_shape_file 
 {
     struct fc_shape_files *out = loader->out;
     struct fc_rdf **rdf = file->has_shapes ? &out->shapes : &out->vocabulary;
-    struct fc_buf converted = {0};
+    struct fc_buf converted = {};
     struct fc_span text;
     enum fc_err err = FC_OK;
     if (!*rdf)

@@ -54,7 +54,7 @@ static const char *iri_of(const struct finder *finder, fc_rdf_id id)
 /* Returns what follows the prefix, or NULL if the text does not begin with it. */
 static const char *skip_prefix(const char *text, const char *prefix)
 {
-    return strncmp(text, prefix, strlen(prefix)) == 0 ? text + strlen(prefix) : NULL;
+    return strncmp(text, prefix, strlen(prefix)) == 0 ? text + strlen(prefix) : nullptr;
 }
 
 /* Whether `word` and `name` differ by at most one added, missing or replaced letter, ignoring case.
@@ -142,7 +142,7 @@ static enum fc_err find_mistakes(struct finder finder)
 {
     const struct fc_rdf *graph = finder.graph;
     size_t count = 0, highest_id = 0;
-    const struct fc_rdf_triple *all = graph ? fc_rdf_all(graph, &count) : NULL;
+    const struct fc_rdf_triple *all = graph ? fc_rdf_all(graph, &count) : nullptr;
     if (count == 0)
         return FC_OK;
 

@@ -15,7 +15,7 @@ static const struct fc_rdf_prefix profiles[] = {
     {"healthdcatap", "http://healthdataportal.eu/ns/health#"},
     {"mobilitydcatap", "https://w3id.org/mobilitydcat-ap#"},
     {"sh", FC_SHACL_NS},
-    {NULL, NULL},
+    {nullptr, nullptr},
 };
 
 static bool is_name_byte(uint8_t c)

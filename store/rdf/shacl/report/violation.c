@@ -21,8 +21,8 @@ enum {
 static const struct {
     const char *code, *value_problem, *fix;
 } wordings[] = {
-    [FC_SHACL_MIN_COUNT] = {"min_count", NULL, "Add %"},
-    [FC_SHACL_MAX_COUNT] = {"max_count", NULL, "Remove the extra values of %"},
+    [FC_SHACL_MIN_COUNT] = {"min_count", nullptr, "Add %"},
+    [FC_SHACL_MAX_COUNT] = {"max_count", nullptr, "Remove the extra values of %"},
     [FC_SHACL_NODE_KIND] = {"node_kind", "is ", "Write % as "},
     [FC_SHACL_DATATYPE] = {"datatype", "is ", "Write % as "},
     [FC_SHACL_CLASS] = {"class", "is not described as ",
@@ -37,16 +37,17 @@ static const struct {
                           "Write % so that it matches the pattern"},
     [FC_SHACL_LANGUAGE_IN] = {"language_in", "is not tagged with an allowed language",
                               "Give % one of the allowed language tags"},
-    [FC_SHACL_UNIQUE_LANG] = {"unique_lang", NULL, "Keep one value of % for each language"},
+    [FC_SHACL_UNIQUE_LANG] = {"unique_lang", nullptr, "Keep one value of % for each language"},
     [FC_SHACL_IN] = {"in", "is not among the allowed values",
                      "Choose one of the allowed values for %"},
-    [FC_SHACL_HAS_VALUE] = {"has_value", NULL, "Give % the value "},
-    [FC_SHACL_EQUALS] = {"equals", NULL, "Give % the same values as "},
+    [FC_SHACL_HAS_VALUE] = {"has_value", nullptr, "Give % the value "},
+    [FC_SHACL_EQUALS] = {"equals", nullptr, "Give % the same values as "},
     [FC_SHACL_DISJOINT] = {"disjoint", "is also a value of ", "Remove the value from % or from "},
     [FC_SHACL_LESS_THAN] = {"less_than", "is not less or earlier than ", "Correct % or "},
     [FC_SHACL_LESS_THAN_OR_EQUALS] = {"less_than_or_equals", "is greater or later than ",
                                       "Correct % or "},
-    [FC_SHACL_CLOSED] = {"closed", NULL, "Check the property's spelling and prefix, or remove it"},
+    [FC_SHACL_CLOSED] = {"closed", nullptr,
+                         "Check the property's spelling and prefix, or remove it"},
     [FC_SHACL_NOT] = {"not", "is ruled out", "Change or remove what is ruled out in %"},
     [FC_SHACL_AND] = {"and", "does not meet all requirements", "Make % meet all requirements"},
     [FC_SHACL_OR] = {"or", "fits none of the alternatives",
@@ -55,8 +56,9 @@ static const struct {
                        "Make % fit exactly one of the alternatives"},
     [FC_SHACL_NODE] = {"node", "is not valid here",
                        "Correct or complete the description of what % refers to"},
-    [FC_SHACL_QUALIFIED_MIN_COUNT] = {"qualified_min_count", NULL, "Add a value of this kind to %"},
-    [FC_SHACL_QUALIFIED_MAX_COUNT] = {"qualified_max_count", NULL,
+    [FC_SHACL_QUALIFIED_MIN_COUNT] = {"qualified_min_count", nullptr,
+                                      "Add a value of this kind to %"},
+    [FC_SHACL_QUALIFIED_MAX_COUNT] = {"qualified_max_count", nullptr,
                                       "Remove the extra values of this kind from %"},
 };
 
@@ -329,7 +331,7 @@ struct writer {
 static const char *save_phrase(struct writer *writer)
 {
     struct fc_buf *text = &writer->phrase.text;
-    char *copy = text->failed ? NULL : fc_arena_copy(writer->arena, fc_buf_span(text));
+    char *copy = text->failed ? nullptr : fc_arena_copy(writer->arena, fc_buf_span(text));
     if (!copy && writer->err == FC_OK)
         writer->err = text->failed ? FC_E_NOMEM : fc_arena_error(writer->arena);
     fc_buf_clear(text);
@@ -339,7 +341,7 @@ static const char *save_phrase(struct writer *writer)
 static const char *save_line(struct writer *writer, const char *text)
 {
     if (!text)
-        return NULL;
+        return nullptr;
     fc_phrase_plain(&writer->phrase, fc_span_str(text), VALUE_BYTES);
     return save_phrase(writer);
 }
@@ -349,7 +351,7 @@ static const char *save_line(struct writer *writer, const char *text)
 static const char *save_term_text(struct writer *writer, const struct fc_rdf_term *term)
 {
     if (term->kind != FC_RDF_IRI && term->kind != FC_RDF_LITERAL)
-        return NULL;
+        return nullptr;
     const size_t len =
         term->kind == FC_RDF_IRI ? term->text.len : fc_utf8_fit(term->text, VALUE_BYTES);
     fc_buf_append(&writer->phrase.text, term->text.data, len);
@@ -409,8 +411,8 @@ static void describe_rule(struct writer *writer, const struct fc_shacl_result *r
     out->code = wordings[constraint->component].code;
     out->severity = result->shape->severity;
     out->shape = save_term_text(writer, &result->shape->node);
-    out->label = save_line(writer, fc_shacl_text(result->shape->names, NULL));
-    out->message = save_line(writer, fc_shacl_text(result->shape->messages, NULL));
+    out->label = save_line(writer, fc_shacl_text(result->shape->names, nullptr));
+    out->message = save_line(writer, fc_shacl_text(result->shape->messages, nullptr));
 
     if (result->path) {
         if (result->path->kind == FC_SHACL_PATH_PREDICATE)
@@ -481,7 +483,7 @@ void fc_violation_write_members(struct fc_json *json, const struct fc_violation 
     fc_json_uint(json, "found", violation->found);
     fc_json_array(json, "allowed");
     for (size_t i = 0; i < violation->allowed_count; i++)
-        fc_json_text(json, NULL, violation->allowed[i]);
+        fc_json_text(json, nullptr, violation->allowed[i]);
     fc_json_end(json);
     fc_json_uint(json, "allowed_more", violation->allowed_more);
     fc_json_text(json, "shape", violation->shape);

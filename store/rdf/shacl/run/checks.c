@@ -22,15 +22,15 @@ struct fc_shacl_result *fc_shacl_check_fail(struct fc_shacl_check *check, fc_sha
     struct fc_shacl_results *results = check->results;
     check->failed = true;
     if (!results || !fc_shacl_run_spend(run, RESULT_STEPS))
-        return NULL;
+        return nullptr;
     results->counts[check->shape->severity]++;
     if (results->count >= results->count_max)
-        return NULL;
+        return nullptr;
 
     fc_shacl_nodes_push(run, &results->values, value);
     if (run->out_of_memory || !fc_list_room(results->items, results->count, results->cap)) {
         fc_shacl_run_check_alloc(run, false);
-        return NULL;
+        return nullptr;
     }
     struct fc_shacl_result *result = &results->items[results->count++];
     *result = (struct fc_shacl_result){.shape = check->shape,
@@ -50,7 +50,7 @@ static bool is_member(const struct fc_shacl_check *check, fc_shacl_node node)
 {
     fc_rdf_id id = fc_shacl_node_in_shapes(check->run, node);
     return bsearch(&id, check->constraint->operands->members, check->constraint->value_count,
-                   sizeof id, fc_compare_u32) != NULL;
+                   sizeof id, fc_compare_u32) != nullptr;
 }
 
 static bool has_node_kind(const struct fc_shacl_check *check, const struct fc_rdf_term *term)

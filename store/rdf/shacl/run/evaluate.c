@@ -200,7 +200,7 @@ static bool evaluate(struct fc_shacl_evaluator *evaluator, const struct fc_shacl
         run->unchecked++;
     if (shape->constraint_count + shape->property_count == 0)
         return true;
-    _Static_assert(FC_SHACL_NESTING_MAX == 128, "the message states the limit");
+    static_assert(FC_SHACL_NESTING_MAX == 128, "the message states the limit");
     if (evaluator->depth >= FC_SHACL_NESTING_MAX) {
         fc_shacl_run_stop(run, "shapes are nested more than 128 levels deep");
         return true;
@@ -275,7 +275,7 @@ static void evaluate_top_pair(struct fc_shacl_evaluator *evaluator, struct fc_sh
      * or has failed. */
     if (!pair.settled && pair.holds) {
         /* A memo's `operand` is the index of its shape. */
-        bool holds = evaluate(evaluator, &run->shapes->list[pair.operand], pair.node, NULL);
+        bool holds = evaluate(evaluator, &run->shapes->list[pair.operand], pair.node, nullptr);
         if (solver->waiting)
             return;
         if (!holds)
@@ -325,7 +325,7 @@ static bool conforms(struct fc_shacl_evaluator *evaluator, const struct fc_shacl
     /* A shape that is not recursive is simply evaluated. */
     if (cycle == 0 && memo == FC_SHACL_NO_MEMO) {
         uint64_t steps_before = run->steps_left;
-        bool holds = evaluate(evaluator, shape, node, NULL);
+        bool holds = evaluate(evaluator, shape, node, nullptr);
         if (steps_before - run->steps_left > MEMO_WORTH_STEPS)
             fc_shacl_memo_add(run, FC_SHACL_MEMO_CONFORMS, node, shape->index, holds);
         return holds;

@@ -126,7 +126,7 @@ static bool add_if_new(struct fc_shacl_run *run, struct fc_hash_table *seen, siz
 static struct fc_shacl_set transitive_closure(struct fc_shacl_run *run, const struct step *step,
                                               struct fc_shacl_set top)
 {
-    struct fc_hash_table seen = {0};
+    struct fc_hash_table seen = {};
     size_t end = top.first;
     struct fc_shacl_set found = top;
     while (found.count > 0 && fc_shacl_run_spend(run, 4 * found.count)) {
@@ -214,7 +214,7 @@ static bool has_hierarchy(const struct fc_shacl_run *run)
 struct fc_shacl_set fc_shacl_superclasses(struct fc_shacl_run *run, fc_shacl_node start)
 {
     const struct step up = {.predicate = subclass_predicate(run)};
-    struct fc_shacl_set self = fc_shacl_path_values(run, NULL, start);
+    struct fc_shacl_set self = fc_shacl_path_values(run, nullptr, start);
     if (!has_hierarchy(run))
         return self;
     return transitive_closure(run, &up, self);
@@ -243,7 +243,7 @@ bool fc_shacl_is_instance(struct fc_shacl_run *run, fc_shacl_node node, fc_rdf_i
     const struct fc_shacl_ids type = {run->data.type,
                                       run->background ? run->background->type : FC_RDF_NONE};
     fc_shacl_node wanted = fc_shacl_node_of_shapes(run, class_term);
-    struct fc_shacl_set self = fc_shacl_path_values(run, NULL, node);
+    struct fc_shacl_set self = fc_shacl_path_values(run, nullptr, node);
     struct fc_shacl_set types = follow_predicate(run, type, false, self);
     bool found = false;
     for (size_t i = 0; i < types.count && !found && !run->stopped; i++) {

@@ -28,7 +28,7 @@ enum fc_err fc_shacl_validator_create(const struct fc_shacl_shapes *shapes,
                                       struct fc_shacl_validator **out)
 {
     struct fc_shacl_validator *validator = calloc(1, sizeof *validator);
-    *out = NULL;
+    *out = nullptr;
     if (!validator)
         return FC_E_NOMEM;
 
@@ -81,11 +81,11 @@ static enum fc_err reset_run(struct fc_shacl_validator *validator, const struct 
 {
     struct fc_shacl_run *run = &validator->run;
     const struct fc_shacl_graph *background = &run->shapes->background;
-    run->background = background->rdf && background->rdf != data ? background : NULL;
+    run->background = background->rdf && background->rdf != data ? background : nullptr;
     run->serial++;
     run->unchecked = run->shapes->unchecked_targets;
     run->stopped = run->out_of_memory = false;
-    run->limit = NULL;
+    run->limit = nullptr;
     run->stack.count = run->memo_count = validator->evaluator.dependents.count = 0;
     if (run->memo_table.cap > REUSED_MEMO_SLOTS)
         fc_hash_table_finish(&run->memo_table);
@@ -137,8 +137,8 @@ static bool has_details(const struct fc_shacl_result *result)
 static void *copy_to_arena(struct fc_shacl_run *run, const void *items, size_t bytes)
 {
     void *copy = fc_arena_alloc(&run->arena, bytes);
-    fc_shacl_run_check_alloc(run, copy != NULL);
-    return copy ? memcpy(copy, items, bytes) : NULL;
+    fc_shacl_run_check_alloc(run, copy != nullptr);
+    return copy ? memcpy(copy, items, bytes) : nullptr;
 }
 
 /* Explains a result by validating its value against each of the constraint's shapes, recursively.
@@ -190,7 +190,7 @@ enum fc_err fc_shacl_validate(struct fc_shacl_validator *validator, const struct
 {
     struct fc_shacl_run *run = &validator->run;
     struct fc_shacl_results *results = &validator->results;
-    struct fc_shacl_options options = given ? *given : (struct fc_shacl_options){0};
+    struct fc_shacl_options options = given ? *given : (struct fc_shacl_options){};
     *report = (struct fc_shacl_report){.outcome = FC_SHACL_INCOMPLETE, .limit = "out of memory"};
     if (reset_run(validator, data) != FC_OK)
         return FC_E_NOMEM;

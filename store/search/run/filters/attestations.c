@@ -72,7 +72,7 @@ enum fc_err fc_run_attested(struct fc_search_run *run, enum fc_facet facet, stru
 {
     const struct fc_code *scheme = fc_scheme_find_exact(text);
     struct fc_periods_query query;
-    struct fc_buf doubtful = {0};
+    struct fc_buf doubtful = {};
     if (!scheme)
         return FC_OK;
     enum fc_err err = fc_run_periods_query(run, facet, &doubtful, &query);
@@ -87,7 +87,7 @@ enum fc_err fc_run_attested(struct fc_search_run *run, enum fc_facet facet, stru
 void fc_run_take_attestations(struct fc_search_run *run, struct fc_span packed,
                               struct fc_query_hit *hit)
 {
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     struct fc_attestations all;
     if (packed.len == 0)
         return;

@@ -49,7 +49,7 @@ enum fc_err fc_run_count_attested(struct fc_search_run *run, enum fc_facet facet
                                   struct fc_tally *tally)
 {
     struct fc_periods_query query;
-    struct fc_buf doubtful_issuers = {0};
+    struct fc_buf doubtful_issuers = {};
     struct counter counter = {.run = run, .facet = facet, .tally = tally};
     enum fc_err err = fc_run_periods_query(run, facet, &doubtful_issuers, &query);
     if (err == FC_OK)

@@ -85,7 +85,7 @@ static enum fc_err list_values(struct fc_search_run *run, const struct fc_tally 
 
 enum fc_err fc_run_count_attributes(struct fc_search_run *run)
 {
-    struct fc_tally tallies[FC_ATTRIBUTES] = {0};
+    struct fc_tally tallies[FC_ATTRIBUTES] = {};
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++) {
         err = fc_run_is_joint(run) ? fc_part_share_found(run->parts[i]) : FC_OK;

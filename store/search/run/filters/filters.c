@@ -172,7 +172,7 @@ static enum fc_err keep_with_area(struct fc_search_run *run, const struct fc_col
     enum fc_err err = FC_E_NOMEM;
     /* The area term without a value marks the documents that have several areas. */
     if (intersecting)
-        err = fc_run_filter_term(run, FC_FILTER_AREA, (struct fc_span){0}, unconfirmed);
+        err = fc_run_filter_term(run, FC_FILTER_AREA, (struct fc_span){}, unconfirmed);
     fc_docs_and(unconfirmed, docs);
     if (err == FC_OK && fc_docs_count(unconfirmed) > 0)
         err = fc_run_tested_terms(run, FC_FILTER_AREA, area_intersects, box, intersecting);

@@ -99,7 +99,7 @@ static enum fc_err add_lapsed(struct fc_search_run *run, struct fc_span name,
     enum fc_err err = FC_OK;
     for (size_t at = 0; at < run->merged_count && err == FC_OK; at++) {
         const uint32_t chunk = run->merged_chunks[at];
-        struct fc_docs_bits bits = {0}; /* combines many short rows, one for each day */
+        struct fc_docs_bits bits = {}; /* combines many short rows, one for each day */
         /* First the certificates that have not started yet, then those that have ended. */
         err = add_merged_lapses(run, chunk,
                                 &(struct fc_lapse){.scheme = scheme, .first = INT32_MIN}, &bits);
@@ -119,7 +119,7 @@ static enum fc_err add_lapsed(struct fc_search_run *run, struct fc_span name,
 /* Removes from `docs` those that have no certificate of this name that is valid now. */
 enum fc_err fc_run_drop_lapsed(struct fc_search_run *run, struct fc_span name, struct fc_docs *docs)
 {
-    struct fc_buf pending = {0};
+    struct fc_buf pending = {};
     struct fc_docs *lapsed = fc_docs_create();
     if (!lapsed)
         return FC_E_NOMEM;
@@ -156,7 +156,7 @@ static enum fc_err count_lapsed(struct fc_search_run *run, struct fc_span name,
  * have none left. */
 enum fc_err fc_run_uncount_lapsed(struct fc_search_run *run, struct fc_tally *tally)
 {
-    struct fc_buf pending = {0};
+    struct fc_buf pending = {};
     enum fc_err err = FC_OK;
     if (tally->count > 0)
         err = list_pending_lapses(run, &pending);

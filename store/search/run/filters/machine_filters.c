@@ -108,10 +108,10 @@ enum fc_err fc_run_judge_flavours(struct fc_search_run *run, const struct fc_que
         return FC_OK;
     struct fc_docs *flavoured = fc_docs_create(), *fitting = fc_docs_create();
     enum fc_err err =
-        flavoured && fitting ? fc_run_gather(run, add_flavoured, NULL, flavoured) : FC_E_NOMEM;
+        flavoured && fitting ? fc_run_gather(run, add_flavoured, nullptr, flavoured) : FC_E_NOMEM;
     if (err == FC_OK && fc_docs_count(flavoured) > 0 &&
         !fc_query_has_field(run->query, FC_QUERY_PRICE))
-        err = fc_run_gather(run, add_fitting, NULL, fitting);
+        err = fc_run_gather(run, add_fitting, nullptr, fitting);
     if (err == FC_OK && fc_docs_count(flavoured) > 0) {
         fc_docs_minus(docs, flavoured);
         fc_docs_minus(flavoured, fitting);

@@ -49,7 +49,7 @@ static enum fc_err add_outside_period(struct fc_search_run *part, const struct f
     if (expired && early)
         err = fc_run_narrow(part, FC_COLUMN_UNTIL, 1, today - 1, expired);
     if (err == FC_OK)
-        err = fc_run_filter_term(part, FC_FILTER_HAS_START, (struct fc_span){0}, early);
+        err = fc_run_filter_term(part, FC_FILTER_HAS_START, (struct fc_span){}, early);
     if (err == FC_OK) {
         fc_docs_and(early, among);
         err = fc_run_narrow(part, FC_COLUMN_FROM, today + 1, UINT32_MAX, early);

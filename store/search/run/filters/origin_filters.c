@@ -175,14 +175,14 @@ enum fc_err fc_run_list_filter(struct fc_search_run *part, const struct fc_query
 static enum fc_err describe_list(struct fc_search_run *part, const char *key,
                                  struct fc_query_hit *hit)
 {
-    struct fc_buf content = {0}, text = {0};
+    struct fc_buf content = {}, text = {};
     struct fc_list_entry entry;
     struct fc_json *json = fc_json_create();
     enum fc_err err = fc_offer_list_entry(part->replica, &hit->participant, key, &content);
     (void)fc_list_entry_read(fc_buf_span(&content), &entry);
     const enum fc_list_state state =
         fc_list_state(entry.check, part->query->now_ms, &part->result->next_change_ms);
-    fc_list_json(json, NULL, &entry, state);
+    fc_list_json(json, nullptr, &entry, state);
     if (err == FC_OK)
         err = fc_json_write(json, &text);
     hit->list = fc_run_keep(part, fc_buf_span(&text));

@@ -14,7 +14,7 @@ static const char *find_country(enum fc_facet facet, struct fc_span text)
     /* Up to three bytes are read as a code, and more as a name. If that fails, fc_country_of_site
      * is asked, because it also knows the EEA. Its other answers are ignored. */
     const char *country = name.len <= 3 ? fc_country_find(name) : fc_country_find_by_name(name);
-    const char *group = country ? NULL : fc_country_of_site(name);
+    const char *group = country ? nullptr : fc_country_of_site(name);
     return group && strcmp(group, "EEA") == 0 ? group : country;
 }
 
@@ -90,7 +90,7 @@ enum fc_err fc_run_any_place(struct fc_search_run *run, enum fc_facet facet, str
         err = fc_run_item(run, (uint8_t)(FC_TAG_FACET + facet), fc_span_str(member), docs);
     }
     const struct fc_town town =
-        facet == FC_FACET_HOSTING && !country ? fc_town_find(text, NULL) : (struct fc_town){0};
+        facet == FC_FACET_HOSTING && !country ? fc_town_find(text, nullptr) : (struct fc_town){};
     if (err == FC_OK && town.country)
         err = fc_run_named_value(run, facet, town.name, docs);
     if (err == FC_OK && facet == FC_FACET_PLACE)

@@ -53,7 +53,7 @@ enum fc_err fc_run_recount_prices(struct fc_search_run *run, struct fc_tally *ta
     if (err != FC_OK || fc_docs_count_and(dated->docs, run->found) == 0)
         return err;
     fc_tally_finish(tally);
-    *tally = (struct fc_tally){0};
+    *tally = (struct fc_tally){};
     for (unsigned i = 0; i < FC_PRICE_CLASSES && err == FC_OK; i++) {
         const struct fc_span name = fc_span_str(fc_price_class_names[i]);
         struct fc_docs *docs = fc_docs_create();
@@ -71,8 +71,8 @@ static void list_currencies(const struct fc_price_range *range, const char *out[
 {
     out[0] = FC_ANY_CURRENCY;
     out[1] = range->currency[0] ? range->currency : "EUR";
-    out[2] = range->currency[0] ? NULL : "";
-    out[3] = NULL;
+    out[2] = range->currency[0] ? nullptr : "";
+    out[3] = nullptr;
 }
 
 static bool is_in_price_range(const struct fc_price_values *values, const void *ctx)

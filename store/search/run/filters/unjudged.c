@@ -52,7 +52,7 @@ static bool add_to(struct fc_docs **set, const struct fc_docs *docs)
         fc_docs_or(*set, docs);
     else
         *set = fc_docs_copy(docs);
-    return *set != NULL;
+    return *set != nullptr;
 }
 
 /* Adds what `find` finds to the set `noted`, and lets it pass the clause. */
@@ -173,7 +173,7 @@ static const struct fc_docs *asked_for(const struct fc_search_run *run, bool is_
         if (unjudged->unstated[i].field == run->query->unstated &&
             unjudged->unstated[i].is_negated == is_negated)
             return unjudged->unstated[i].docs;
-    return NULL;
+    return nullptr;
 }
 
 /* Leaves only `docs`, which may be NULL for none. They fail a filter, so facets are counted on them
@@ -187,10 +187,10 @@ static void keep_only(struct fc_search_run *run, const struct fc_docs *docs)
     if (run->base)
         fc_docs_and(run->base, run->found);
     fc_docs_destroy(run->open);
-    run->open = NULL;
+    run->open = nullptr;
     for (unsigned facet = 0; facet < FC_FACETS; facet++) {
         fc_docs_destroy(run->chosen[facet]);
-        run->chosen[facet] = NULL;
+        run->chosen[facet] = nullptr;
     }
 }
 

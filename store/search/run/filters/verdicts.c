@@ -19,7 +19,7 @@ static enum fc_verdict view_verdict(const struct fc_search_run *run)
 enum fc_err fc_run_verdicts_open(struct fc_search_run *run)
 {
     struct fc_query_result *result = run->result;
-    uint64_t counts[FC_VERDICTS] = {0};
+    uint64_t counts[FC_VERDICTS] = {};
     enum fc_err err = fc_verdict_sets_open_in_txn(&run->verdicts, run->replica, run->txn);
     result->by_verdict = fc_query_has_field(run->query, FC_QUERY_CONFORMS);
     result->has_rules = run->verdicts.has_rules;

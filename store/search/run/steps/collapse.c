@@ -251,7 +251,7 @@ static enum fc_err add_part(struct fc_collapsed *collapsed, struct fc_search_run
         if (fc_docs_count(outdated) > 0)
             grouper.outdated = outdated;
         if (fc_docs_count(grouper.dated->docs) == 0)
-            grouper.dated = NULL;
+            grouper.dated = nullptr;
         err = add_matches(&grouper, docs);
     }
     fc_docs_destroy(docs);
@@ -261,7 +261,7 @@ static enum fc_err add_part(struct fc_collapsed *collapsed, struct fc_search_run
 
 enum fc_err fc_collapse_begin(struct fc_search_run *run, struct fc_collapsed **out)
 {
-    *out = NULL;
+    *out = nullptr;
     if (fc_query_collapse(run->query) == FC_COLLAPSE_NONE || run->query->limit == 0)
         return FC_OK;
     struct fc_collapsed *collapsed = *out = calloc(1, sizeof *collapsed);
@@ -284,7 +284,7 @@ enum fc_err fc_collapse_begin(struct fc_search_run *run, struct fc_collapsed **o
         fc_docs_minus(run->base, run->found);
     collapsed->found = run->found;
     run->found = collapsed->shown;
-    collapsed->shown = NULL;
+    collapsed->shown = nullptr;
     return FC_OK;
 }
 

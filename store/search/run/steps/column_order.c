@@ -94,7 +94,7 @@ static uint32_t best_converted_score(const struct top_list *top, const struct fc
                                      uint32_t limit)
 {
     uint32_t best = 0;
-    uint32_t best_unconverted[FC_CURRENCIES_MAX + 1] = {0};
+    uint32_t best_unconverted[FC_CURRENCIES_MAX + 1] = {};
     for (uint32_t group = 0; group < FC_COLUMN_GROUPS; group++) {
         /* Each turn takes the lowest set bit, which stands for one matching document. */
         for (uint32_t mask = walk->masks[group]; mask != 0; mask &= mask - 1) {
@@ -119,7 +119,7 @@ static uint32_t best_stored_score(const struct top_list *top, const struct fc_co
                                   uint32_t limit)
 {
     enum { LANES = sizeof(fc_column_lanes) / sizeof(uint32_t) };
-    fc_column_lanes best = {0};
+    fc_column_lanes best = {};
     for (size_t group = 0; walk->values && group < FC_COLUMN_GROUPS; group++) {
         const uint8_t *values = walk->values + (sizeof(uint32_t) * group * FC_COLUMN_GROUP);
         const uint32_t mask = walk->masks[group];

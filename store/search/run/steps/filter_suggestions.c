@@ -67,7 +67,7 @@ static enum fc_err add_value(struct fc_search_run *run, struct fc_span typed,
     if (value[0])
         err = fc_run_facet(run, field, fc_span_str(value), docs);
     else
-        err = fc_run_gather(run, find_labelled_docs, NULL, docs);
+        err = fc_run_gather(run, find_labelled_docs, nullptr, docs);
     fc_docs_or(*matches, docs);
 
     if (run->property_count < FC_QUERY_FILTERS && fc_docs_count(docs) > 0) {
@@ -115,7 +115,7 @@ static void find_named_values(struct fc_span text, struct named_values *names)
 enum fc_err fc_run_named(struct fc_search_run *run, struct fc_span typed, uint16_t concept,
                          struct fc_unit *unit)
 {
-    struct named_values names = {0}, of_concept = {0};
+    struct named_values names = {}, of_concept = {};
     struct fc_span name = concept != FC_CONCEPT_NONE ? fc_concept(concept).name : fc_span_str("");
     find_named_values(typed, &names);
     /* An inflected name ("w Polsce") is recognised through its concept's English name. A theme
@@ -126,7 +126,7 @@ enum fc_err fc_run_named(struct fc_search_run *run, struct fc_span typed, uint16
         names = of_concept;
     }
     if (names.kind && !fc_document_is_offer(fc_span_str(names.kind)))
-        names.kind = NULL;
+        names.kind = nullptr;
 
     const struct {
         enum fc_query_field field;
@@ -214,7 +214,7 @@ static enum fc_err suggest_values(struct fc_search_run *run, struct fc_span type
         add_suggestion(result, (struct fc_query_filter){typed, fc_facet_field(facet), value->value,
                                                         value->count});
     }
-    result->facets[0] = (struct fc_query_facet){0};
+    result->facets[0] = (struct fc_query_facet){};
     result->facet_count = 0;
     return err;
 }

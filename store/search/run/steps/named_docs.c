@@ -38,10 +38,10 @@ enum fc_err fc_named_docs_find(struct fc_search_run *run, struct fc_docs **out)
 {
     const struct fc_query *query = run->query;
     struct fc_span words[QUERY_WORDS_MAX];
-    struct fc_buf title = {0};
+    struct fc_buf title = {};
     size_t count = 0;
     enum fc_err err = FC_OK;
-    *out = NULL;
+    *out = nullptr;
     for (uint16_t i = 0; i < query->term_count && count < QUERY_WORDS_MAX; i++)
         if (may_be_title(&query->terms[i]))
             words[count++] = fc_run_value(run, &query->terms[i]);

@@ -25,7 +25,7 @@ static enum fc_err copy_synonym_docs(const struct fc_unit *from, struct fc_unit 
         if (!to->tiers[place])
             return FC_E_NOMEM;
     }
-    to->alike = from->alike ? fc_docs_copy(from->alike) : NULL;
+    to->alike = from->alike ? fc_docs_copy(from->alike) : nullptr;
     return from->alike && !to->alike ? FC_E_NOMEM : FC_OK;
 }
 
@@ -153,7 +153,7 @@ static enum fc_err require_surplus(struct fc_search_run *run, const struct fc_bu
     const struct fc_word *words = (const void *)surplus->data;
     enum fc_err err = fc_buf_check(surplus);
     for (size_t i = 0; i < surplus->len / sizeof *words && err == FC_OK; i++) {
-        struct fc_unit unit = {0};
+        struct fc_unit unit = {};
         err = fc_run_word(run, FC_QUERY_WORD, &words[i], fc_typed_folded_text(&words[i]), &unit);
         struct fc_docs *docs = fc_unit_matches(&unit);
         err = err == FC_OK && !docs ? FC_E_NOMEM : err;
@@ -168,8 +168,8 @@ static enum fc_err require_surplus(struct fc_search_run *run, const struct fc_bu
 enum fc_err fc_run_typed(struct fc_search_run *run)
 {
     struct fc_typed_query typed = {.run = run, .stemmer = run->index->analyser->stemmer};
-    struct fc_unit synonyms = {0}; /* of the current phrase; each of its words gets a copy */
-    struct fc_span text = {0};
+    struct fc_unit synonyms = {}; /* of the current phrase; each of its words gets a copy */
+    struct fc_span text = {};
     enum fc_err err = fc_typed_read_words(&typed);
     /* Keep the matches so far. Partial hits, which lack some of the words, are drawn from them. */
     if (err == FC_OK && typed.count > 0 && !(run->base = fc_docs_copy(run->found)))
@@ -190,7 +190,7 @@ enum fc_err fc_run_typed(struct fc_search_run *run)
 
     for (size_t i = 0; i < typed.count && err == FC_OK; i++) {
         const struct fc_expansion_word *sense = &typed.senses[i];
-        struct fc_unit unit = {0};
+        struct fc_unit unit = {};
         if (sense->is_stop_word)
             continue;
         /* A new word or phrase starts here. */

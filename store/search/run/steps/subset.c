@@ -34,7 +34,7 @@ enum fc_err fc_subset_keep_value(struct fc_replica *replica, unsigned facet, str
     const struct term term = term_of(facet, value);
     const struct fc_span item = fc_span(term.item.bytes, term.item.len);
     struct fc_query query;
-    struct fc_query_matches all = {0};
+    struct fc_query_matches all = {};
     struct fc_docs *with_value = fc_docs_create();
 
     /* An empty query is opened only to get access to the index. */

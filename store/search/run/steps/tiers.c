@@ -20,7 +20,7 @@ static bool puts_supporting_last(const struct fc_query *query)
 static enum fc_err add_supporting(struct fc_search_run *part, const void *ctx, struct fc_docs *docs)
 {
     (void)ctx;
-    return fc_run_filter_term(part, FC_FILTER_SUPPORTING, (struct fc_span){0}, docs);
+    return fc_run_filter_term(part, FC_FILTER_SUPPORTING, (struct fc_span){}, docs);
 }
 
 enum fc_err fc_run_find_supporting(struct fc_search_run *run)
@@ -28,7 +28,7 @@ enum fc_err fc_run_find_supporting(struct fc_search_run *run)
     run->supporting = fc_docs_create();
     if (!run->supporting)
         return FC_E_NOMEM;
-    return fc_run_gather(run, add_supporting, NULL, run->supporting);
+    return fc_run_gather(run, add_supporting, nullptr, run->supporting);
 }
 
 /* By relevance, an ended offer keeps its place, because a user may be asking for it by name. Its
@@ -51,7 +51,7 @@ enum fc_err fc_run_find_off_sale(struct fc_search_run *run)
     run->off_sale = fc_docs_create();
     if (!run->off_sale)
         return FC_E_NOMEM;
-    return fc_run_gather(run, add_off_sale, NULL, run->off_sale);
+    return fc_run_gather(run, add_off_sale, nullptr, run->off_sale);
 }
 
 /* Returns the documents that belong in this tier or a later one by its own criterion, or NULL. */
@@ -61,7 +61,7 @@ static const struct fc_docs *demoted_to(const struct fc_search_run *run, unsigne
         return run->off_sale;
     if (tier == FC_RESULT_TIER_SUPPORTING && puts_supporting_last(run->query))
         return run->supporting;
-    return NULL;
+    return nullptr;
 }
 
 enum fc_result_tier fc_run_tier_of(const struct fc_search_run *run, uint32_t doc)

@@ -48,7 +48,7 @@ static void no_participant_takes_all_places(void **state)
     enum { PARTIES = 3, BOXES = 3 };
     struct fc_test_federation fed;
     struct fc_test_party parties[PARTIES];
-    struct fc_buf record = {0};
+    struct fc_buf record = {};
     struct fc_node found[8];
     uint32_t count;
     fc_test_federation_init(&fed, "contacts", 3);
@@ -65,13 +65,13 @@ static void no_participant_takes_all_places(void **state)
             assert_int_equal(fc_test_ledger_add(ledger, &record), FC_OK);
         }
     }
-    assert_int_equal(fc_contacts(NULL, ledger, &parties[0].node.pub, found, PARTIES, &count),
+    assert_int_equal(fc_contacts(nullptr, ledger, &parties[0].node.pub, found, PARTIES, &count),
                      FC_OK);
     assert_int_equal(count, PARTIES);
     for (int i = 0; i < PARTIES; i++)
         for (int j = 0; j < i; j++)
             assert_false(fc_hash_eq(&found[i].participant, &found[j].participant));
-    assert_int_equal(fc_contacts(NULL, ledger, &parties[0].node.pub, found, 8, &count), FC_OK);
+    assert_int_equal(fc_contacts(nullptr, ledger, &parties[0].node.pub, found, 8, &count), FC_OK);
     assert_int_equal(count, 8);
     for (int i = 0; i < PARTIES; i++)
         fc_test_party_finish(&parties[i]);
@@ -86,5 +86,5 @@ int main(void)
         cmocka_unit_test(those_reached_lately_come_first),
         cmocka_unit_test(no_participant_takes_all_places),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -44,7 +44,7 @@ static int begin(void **state)
         scene.list[i] =
             (struct fc_bootstrap){scene.peers[i].node.pub, fc_span_str("tcp://127.0.0.1:1")};
     }
-    core_node_init(&scene.node, &scene.fed, &scene.self, (struct fc_core_config){0});
+    core_node_init(&scene.node, &scene.fed, &scene.self, (struct fc_core_config){});
     start_core(1);
     return 0;
 }
@@ -245,7 +245,7 @@ static void offer_feed(uint32_t from, uint32_t owner)
 {
     const struct fc_hash root = {{1}};
     fc_buf_clear(&scene.record);
-    fc_test_next_head(&scene.peers[owner], (struct fc_span){0}, &root, 1, 1, &scene.record);
+    fc_test_next_head(&scene.peers[owner], (struct fc_span){}, &root, 1, 1, &scene.record);
     push(from, &scene.record);
 }
 
@@ -289,5 +289,5 @@ int main(void)
         TEST(a_stalled_feed_is_taken_over),
         TEST(stalled_feeds_do_not_keep_all_slots),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

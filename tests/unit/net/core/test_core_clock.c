@@ -29,7 +29,7 @@ static struct fc_world *begin(uint32_t count)
 
 static struct fc_feed feed_of_paris(struct fc_world *world, uint32_t at)
 {
-    struct fc_feed feed = {0};
+    struct fc_feed feed = {};
     struct fc_hash paris = fc_world_participant(world, PARIS);
     enum fc_err err = fc_replica_feed(fc_world_replica(world, at), &paris, &feed);
     assert_true(err == FC_OK || err == FC_E_MISSING);
@@ -43,7 +43,7 @@ static void restart(struct fc_world *world, fc_version spent)
     struct fc_hash paris = fc_world_participant(world, PARIS);
     struct fc_signature signatures[FC_GOVERNORS_MAX];
     struct fc_participant known;
-    struct fc_buf body = {0}, record = {0};
+    struct fc_buf body = {}, record = {};
     assert_int_equal(fc_ledger_participant(ledger, &paris, &known), FC_OK);
     struct fc_certificate next = known.certificate->certificate;
     next.g++;
@@ -84,7 +84,7 @@ static void a_feed_starts_afresh(void **state)
     assert_int_equal(fc_world_put(world, PARIS, "urn:meanwhile", "{}"), FC_OK);
     fc_world_run(world, second_us);
     assert_int_equal(feed_of_paris(world, PARIS).entries, 4); /* what is held here stays */
-    assert_int_equal(fc_world_publish(world, PARIS, PARIS, NULL, 0), FC_OK);
+    assert_int_equal(fc_world_publish(world, PARIS, PARIS, nullptr, 0), FC_OK);
     fc_world_run(world, 5 * second_us);
     struct fc_feed there = feed_of_paris(world, BERLIN);
     assert_int_equal(there.entries, 4);
@@ -101,5 +101,5 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_feed_starts_afresh),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -44,7 +44,7 @@ static uint64_t until_dial_us(struct scene *scene)
     uint64_t begun_us = scene->node.now_us;
     const struct fc_effect *dial;
     core_node_tick(&scene->node);
-    while ((dial = core_node_effect(&scene->node, FC_EFFECT_DIAL)) == NULL) {
+    while ((dial = core_node_effect(&scene->node, FC_EFFECT_DIAL)) == nullptr) {
         uint64_t next_us = fc_core_deadline_us(scene->node.core);
         assert_int_not_equal(next_us, UINT64_MAX);
         scene->node.now_us = next_us > scene->node.now_us ? next_us : scene->node.now_us + 1;
@@ -152,5 +152,5 @@ int main(void)
         cmocka_unit_test(a_link_that_held_makes_up_for_failures),
         cmocka_unit_test(who_lies_is_avoided_longer_each_time),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

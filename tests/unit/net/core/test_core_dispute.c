@@ -21,11 +21,11 @@ static void run(struct fc_world *world, uint64_t seconds)
 
 static struct fc_feed berlin_at(struct fc_world *world, uint32_t node)
 {
-    struct fc_feed feed = {0};
+    struct fc_feed feed = {};
     struct fc_hash id = fc_world_participant(world, BERLIN);
     enum fc_err err = fc_replica_feed(fc_world_replica(world, node), &id, &feed);
     assert_true(err == FC_OK || err == FC_E_MISSING);
-    return err == FC_OK ? feed : (struct fc_feed){0};
+    return err == FC_OK ? feed : (struct fc_feed){};
 }
 
 static struct fc_world *begin(struct fc_story *story)
@@ -103,7 +103,7 @@ static void the_other_pin_rolls_the_recovery_back(void **state)
     fc_version before = berlin_at(world, ROME).version;
     split_and_admit(world);
     const struct fc_ledger *ledger = fc_replica_ledger(fc_world_replica(world, ROME));
-    struct fc_hash rival = fc_ledger_charter(ledger, NULL)->record.hash;
+    struct fc_hash rival = fc_ledger_charter(ledger, nullptr)->record.hash;
     assert_int_equal(fc_world_recover(world, BERLIN, BERLIN), FC_OK);
     publish_and_dispute(world);
     for (uint32_t i = 0; i < NODES; i++)
@@ -148,5 +148,5 @@ int main(void)
         cmocka_unit_test(a_readmission_survives),
         cmocka_unit_test(the_end_of_a_freeze_survives),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -69,7 +69,7 @@ static struct fc_world *begin(struct seen *seen, uint64_t seed)
 static void a_feed_that_moves_on_is_followed(void **state)
 {
     (void)state;
-    struct seen seen = {0};
+    struct seen seen = {};
     struct fc_world *world = begin(&seen, 1);
     uint64_t rng = 1;
     for (uint32_t i = 0; i < 3; i++) /* more than goes out before the first block is answered */
@@ -81,7 +81,7 @@ static void a_feed_that_moves_on_is_followed(void **state)
         char key[24];
         snprintf(key, sizeof key, "urn:%u", i);
         publish(world, &rng, 1190, 20);
-        assert_int_equal(fc_world_put(world, PARIS, key, NULL), FC_OK);
+        assert_int_equal(fc_world_put(world, PARIS, key, nullptr), FC_OK);
         fc_world_run(world, 50000);
     }
     assert_true(fc_world_converge(world, 60 * (uint64_t)SECOND_US));
@@ -99,7 +99,7 @@ static void a_feed_that_moves_on_is_followed(void **state)
 static void a_tree_that_moves_on_is_walked_again(void **state)
 {
     (void)state;
-    struct seen seen = {0};
+    struct seen seen = {};
     struct fc_world *world = begin(&seen, 2);
     uint64_t rng = 2;
     publish(world, &rng, 0, 300);
@@ -126,7 +126,7 @@ static void a_long_log_comes_in_pages(void **state)
 {
     (void)state;
     enum { MEMBERS = 600 };
-    struct seen seen = {0};
+    struct seen seen = {};
     struct fc_world_member *members = calloc(MEMBERS, sizeof *members);
     struct fc_world *world;
     const struct fc_world_config config = {.seed = 3, .ctx = &seen, .tamper = watch};
@@ -153,5 +153,5 @@ int main(void)
         cmocka_unit_test(a_tree_that_moves_on_is_walked_again),
         cmocka_unit_test(a_long_log_comes_in_pages),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -41,7 +41,7 @@ static void part(struct fc_world *world)
 static fc_version held(const struct fc_world *world, uint32_t node)
 {
     struct fc_hash id = fc_world_participant(world, OWNER);
-    struct fc_feed feed = {0};
+    struct fc_feed feed = {};
     assert_int_equal(fc_replica_feed(fc_world_replica(world, node), &id, &feed), FC_OK);
     return feed.version;
 }
@@ -92,7 +92,7 @@ static void a_freeze_beside_a_recovery(void **state)
         fc_world_revoke(world, OWNER, BERLIN, fc_version_make(1, named ? 4 : 5), FC_REVOKE_FREEZE);
         fc_world_crash(world, OWNER); /* nobody talks to it any more */
         assert_int_equal(fc_world_recover(world, OWNER, PARIS), FC_OK);
-        assert_int_equal(fc_world_publish(world, PARIS, OWNER, NULL, 0), FC_OK);
+        assert_int_equal(fc_world_publish(world, PARIS, OWNER, nullptr, 0), FC_OK);
         ends_with(world, named ? fc_version_make(1, 4) : fc_version_make(2, 4));
     }
 }
@@ -110,7 +110,7 @@ static void a_takedown_that_ends(void **state)
     assert_true(fc_world_converge(world, 300 * second_us));
     for (uint32_t i = 0; i < NODES; i++) {
         struct fc_hash id = fc_world_participant(world, OWNER);
-        struct fc_feed feed = {0};
+        struct fc_feed feed = {};
         assert_int_equal(fc_replica_feed(fc_world_replica(world, i), &id, &feed), FC_OK);
         assert_int_equal(feed.missing, 0);
     }
@@ -143,5 +143,5 @@ int main(void)
         cmocka_unit_test(a_freeze_beside_a_recovery),   cmocka_unit_test(a_takedown_that_ends),
         cmocka_unit_test(a_checkpoint_of_one_who_left),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

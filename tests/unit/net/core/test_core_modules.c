@@ -114,7 +114,7 @@ static void on_accepted(struct fc_spread *spread, const struct fc_arrival *arriv
 {
     at(&spread->peers, now_us);
     assert_true(arrival->index > spread->index);
-    assert_int_equal(way == FC_SPREAD_OWN, from == NULL);
+    assert_int_equal(way == FC_SPREAD_OWN, from == nullptr);
     assert_true(way == FC_SPREAD_PUSHED || tag == 0);
     spread->index = arrival->index;
     while (mood == HARSH && spread->peers.count != 0) {
@@ -286,7 +286,7 @@ static struct fc_world *begin(const struct fc_world_config *config, uint32_t nod
 static void say(struct fc_world *world, uint64_t *rng, uint32_t from, uint32_t to)
 {
     static const enum fc_wire_kind kinds[] = {FC_WIRE_SPREAD, FC_WIRE_ANNOUNCE, FC_WIRE_VIEW};
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     fc_test_message(kinds[test_rng_below(rng, 3)], &bytes);
     fc_world_inject(world, from, to, fc_buf_span(&bytes));
     fc_buf_finish(&bytes);
@@ -406,5 +406,5 @@ int main(void)
         cmocka_unit_test(a_spread_may_drop_anything),
         cmocka_unit_test(a_peer_is_gone_once_it_is_dropped),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

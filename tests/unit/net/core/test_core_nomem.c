@@ -29,17 +29,17 @@ static bool fails(void)
 
 void *__wrap_malloc(size_t size)
 {
-    return fails() ? NULL : __real_malloc(size);
+    return fails() ? nullptr : __real_malloc(size);
 }
 
 void *__wrap_calloc(size_t count, size_t size)
 {
-    return fails() ? NULL : __real_calloc(count, size);
+    return fails() ? nullptr : __real_calloc(count, size);
 }
 
 void *__wrap_realloc(void *old, size_t size)
 {
-    return fails() ? NULL : __real_realloc(old, size);
+    return fails() ? nullptr : __real_realloc(old, size);
 }
 
 enum { QUEUE_MAX = 256, ENTRIES = 40, OTHERS = 3, RUNS = 50 };
@@ -62,7 +62,7 @@ struct pair {
 
 static void publish(struct core_node *node, const struct fc_test_party *party)
 {
-    struct fc_test_batch batch = {0};
+    struct fc_test_batch batch = {};
     fc_version version;
     char keys[ENTRIES][32], content[600];
     memset(content, 'c', sizeof content - 1);
@@ -132,7 +132,7 @@ static void carry_out(struct pair *pair, uint32_t from)
 /* False: the step failed, and the node has been reset. */
 static bool step(struct pair *pair, uint32_t at, struct fc_event event, uint32_t victim)
 {
-    pair->nodes[at].in_step = at == victim ? &armed : NULL;
+    pair->nodes[at].in_step = at == victim ? &armed : nullptr;
     enum fc_err err = core_node_step(&pair->nodes[at], event);
     if (err == FC_OK) {
         carry_out(pair, at);
@@ -244,5 +244,5 @@ int main(void)
         cmocka_unit_test(a_node_that_catches_up_starts_afresh),
         cmocka_unit_test(a_node_that_serves_starts_afresh),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

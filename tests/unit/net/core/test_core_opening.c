@@ -228,5 +228,5 @@ int main(void)
         cmocka_unit_test(charters_come_first),
         cmocka_unit_test(links_have_a_bound),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -28,7 +28,7 @@ static void pushes_of_a_crowd_are_let_go(void **state)
 {
     (void)state;
     for (int crowded = 0; crowded < 2; crowded++) {
-        struct fc_buf kept = {0};
+        struct fc_buf kept = {};
         struct fc_world_config config = {.seed = 1, .ctx = &kept, .tamper = keep_delta};
         struct fc_world *world;
         assert_int_equal(fc_world_create(&config, &world), FC_OK);
@@ -65,7 +65,7 @@ static void a_link_without_a_session_is_closed(void **state)
                              .now_us = fc_world_now_us(world),
                              .wall_ms = FC_WORLD_EPOCH_MS,
                              .bytes = fc_span_str("anything")};
-    struct fc_effects effects = {0};
+    struct fc_effects effects = {};
     assert_int_equal(fc_replica_begin(fc_world_replica(world, PARIS)), FC_OK);
     assert_int_equal(fc_core_step(fc_world_core(world, PARIS), &event, &effects), FC_OK);
     assert_int_equal(fc_replica_commit(fc_world_replica(world, PARIS)), FC_OK);
@@ -82,5 +82,5 @@ int main(void)
         cmocka_unit_test(a_link_without_a_session_is_closed),
         cmocka_unit_test(pushes_of_a_crowd_are_let_go),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

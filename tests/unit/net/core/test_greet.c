@@ -25,7 +25,7 @@ static void rotate(uint64_t version)
 static int begin(void **state)
 {
     (void)state;
-    core_peers_init(&all, 2, (struct fc_core_config){0});
+    core_peers_init(&all, 2, (struct fc_core_config){});
     charters[1] = all.fed.charter_hash;
     for (uint64_t version = 2; version <= VERSIONS; version++)
         rotate(version);
@@ -111,7 +111,7 @@ static void a_charter_that_is_none_costs_the_link(void **state)
 {
     (void)state;
     const struct fc_hash other = {{7}};
-    struct fc_buf list = {0};
+    struct fc_buf list = {};
     fc_pack_bin(&list, fc_span_str("x"));
     struct fc_wire garbage = {.kind = FC_WIRE_CHARTERS,
                               .charters = {.records = {1, fc_buf_span(&list)}}};
@@ -126,7 +126,7 @@ static void who_is_not_carried_over_is_shown_out(void **state)
 {
     (void)state;
     core_peers_finish(&all);
-    core_peers_init(&all, 2, (struct fc_core_config){0});
+    core_peers_init(&all, 2, (struct fc_core_config){});
     core_peers_open(&all, 0);
     core_peers_open(&all, 1);
     rotate(2);
@@ -146,5 +146,5 @@ int main(void)
         TEST(a_charter_that_is_none_costs_the_link),
         TEST(who_is_not_carried_over_is_shown_out),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -136,7 +136,7 @@ static void what_a_peer_announces_is_remembered(void **state)
 
 static void add_freeze(fc_version last_valid)
 {
-    struct fc_buf revocation = {0};
+    struct fc_buf revocation = {};
     fc_test_revocation(&all.self, &all.fed, last_valid, FC_REVOKE_FREEZE, &revocation);
     core_peers_end(&all);
     assert_int_equal(fc_test_add(&all.node.store, &revocation), FC_OK);
@@ -196,5 +196,5 @@ int main(void)
         TEST(an_older_head_is_requested_if_a_freeze_makes_it_better),
         TEST(a_peer_is_dropped_or_punished),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -142,5 +142,5 @@ int main(void)
         TEST(dial_only_nodes_leave_room_for_others),
         TEST(idle_sessions_are_skipped),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -122,5 +122,5 @@ int main(void)
         TEST(a_ping_is_answered_with_its_nonce),    TEST(a_hole_is_shown_at_once),
         TEST(a_mark_waits_for_announcements),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

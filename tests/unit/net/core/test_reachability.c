@@ -36,7 +36,7 @@ static enum fc_reachable watch_paris(struct fc_world *world, struct fc_reachabil
                                      unsigned minutes, bool berlin_runs)
 {
     for (unsigned i = 0; i < minutes; i++) {
-        struct fc_buf record = {0};
+        struct fc_buf record = {};
         if (berlin_runs && i % 10 == 0) {
             assert_int_equal(fc_world_checkpoint(world, BERLIN), FC_OK);
             const struct fc_ledger *ledger = fc_replica_ledger(fc_world_replica(world, BERLIN));
@@ -55,7 +55,7 @@ static void a_node_that_nobody_dials_for_an_hour_is_not_reachable(void **state)
 {
     (void)state;
     struct fc_world *world = found(true);
-    struct fc_reachability watch = {0}, berlin = {0};
+    struct fc_reachability watch = {}, berlin = {};
     assert_int_equal(check(world, PARIS, &watch), FC_REACHABLE_YES);
     assert_int_equal(check(world, BERLIN, &berlin), FC_REACHABLE_NO_ADDRESS);
     fc_world_group(world, PARIS, 1);
@@ -70,7 +70,7 @@ static void silence_of_stopped_nodes_proves_nothing(void **state)
 {
     (void)state;
     struct fc_world *world = found(true);
-    struct fc_reachability watch = {0};
+    struct fc_reachability watch = {};
     assert_int_equal(fc_world_checkpoint(world, BERLIN), FC_OK);
     fc_world_run(world, second_us);
     fc_world_crash(world, BERLIN);
@@ -84,5 +84,5 @@ int main(void)
         cmocka_unit_test(a_node_that_nobody_dials_for_an_hour_is_not_reachable),
         cmocka_unit_test(silence_of_stopped_nodes_proves_nothing),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

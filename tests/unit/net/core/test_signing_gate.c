@@ -121,8 +121,8 @@ static int destroy_world(void **state)
 {
     (void)state;
     fc_world_destroy(all.world);
-    all.world = NULL;
-    all.gate = (struct fc_gate){0};
+    all.world = nullptr;
+    all.gate = (struct fc_gate){};
     all.are_peers_released = all.is_oslo_unreachable = false;
     all.clock_messages = 0;
     return 0;
@@ -510,5 +510,5 @@ int main(void)
         TEST(a_clone_closes_the_gate_for_an_hour),
         TEST(a_future_head_closes_only_its_own_feed),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -11,7 +11,7 @@
 
 static int begin(void **state)
 {
-    core_peers_init(&all, 3, (struct fc_core_config){0});
+    core_peers_init(&all, 3, (struct fc_core_config){});
     *state = core_peers_open(&all, 0);
     return 0;
 }
@@ -33,7 +33,7 @@ static struct fc_peer_info peer(size_t at)
 static void links_come_before_dials(void **state)
 {
     (void)state;
-    struct fc_buf record = {0};
+    struct fc_buf record = {};
     core_node_link_up(&all.node, 2, &all.peers[1].node.pub, true); /* it has not said hello */
     fc_test_descriptor(&all.peers[2], &all.peers[2].node, "tcp://192.0.2.1:1", 1, &record);
     assert_int_equal(fc_test_add(&all.node.store, &record), FC_OK);
@@ -82,7 +82,7 @@ static void missing_contents_are_counted(void **state)
     struct core_peers_hold hold;
     fc_test_publish_one(core_peers_store(&all, 0), &all.peers[0], "urn:1", "{}");
     struct fc_wire delta = core_peers_delta(&all, 0, &hold);
-    delta.delta.contents = (struct fc_wire_list){0};
+    delta.delta.contents = (struct fc_wire_list){};
     assert_int_equal(status().contents_wanted, 0);
     core_peers_hear(&all, 0, &delta);
     assert_int_equal(status().contents_wanted, 1);
@@ -99,5 +99,5 @@ int main(void)
         TEST(a_link_that_leaves_is_not_active),
         TEST(missing_contents_are_counted),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

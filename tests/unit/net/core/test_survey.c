@@ -149,5 +149,5 @@ int main(void)
         cmocka_unit_test(a_peer_behind_the_backup_does_not_count),
         cmocka_unit_test(only_lost_versions_count_as_a_rollback),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

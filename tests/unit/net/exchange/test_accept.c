@@ -62,7 +62,7 @@ static void under_a_charter_nobody_has(struct fc_buf *out)
 static void signed_by_no_governor(struct fc_buf *out)
 {
     struct fc_test_party party;
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     fc_test_party_init(&party, &all.fed, "newcomer");
     assert_int_equal(fc_certificate_body(&party.certificate, &body), FC_OK);
     fc_test_sign(FC_RECORD_CERTIFICATE, &body, &party.feed, 1, out);
@@ -74,7 +74,7 @@ static void signed_by_no_governor(struct fc_buf *out)
 static void an_application(struct fc_buf *out)
 {
     struct fc_test_party party;
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     fc_test_party_init(&party, &all.fed, "newcomer");
     struct fc_application application = {.wanted = party.certificate};
     application.wanted.g = 0;
@@ -143,9 +143,9 @@ static void a_head_with_another_signers_name(struct fc_buf *out)
 static void a_head_that_nobody_signed(struct fc_buf *out)
 {
     struct fc_head head = some_head();
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     assert_int_equal(fc_head_body(&head, &body), FC_OK);
-    fc_test_sign(FC_RECORD_HEAD, &body, NULL, 0, out);
+    fc_test_sign(FC_RECORD_HEAD, &body, nullptr, 0, out);
     fc_buf_finish(&body);
 }
 
@@ -186,7 +186,7 @@ static void each_record_meets_its_fate(void **state)
 {
     (void)state;
     for (size_t i = 0; i < sizeof records / sizeof *records; i++) {
-        struct fc_buf record = {0};
+        struct fc_buf record = {};
         peers_setup(state);
         struct fc_session *session = *state;
         const struct fc_pending_source from = {.session = session, .pushed = true, .tag = 1};
@@ -210,7 +210,7 @@ static void only_the_feed_key_signs_heads(void **state)
 {
     (void)state;
     for (size_t i = 0; i < 4; i++) {
-        struct fc_buf body = {0}, record = {0};
+        struct fc_buf body = {}, record = {};
         peers_setup(state);
         const struct fc_test_key signers[] = {all.peers[1].feed, all.peers[1].recovery,
                                               all.peers[0].feed, all.fed.governors[0]};
@@ -232,7 +232,7 @@ static void only_the_feed_key_signs_heads(void **state)
 static void a_batch_is_taken_whole_or_not_at_all(void **state)
 {
     struct fc_session *session = *state;
-    struct fc_buf good = {0}, forged = {0};
+    struct fc_buf good = {}, forged = {};
     struct fc_head head = some_head();
     a_next_head(&good);
     head.certificate = all.self.certificate_hash;
@@ -292,7 +292,7 @@ static void contents_that_were_not_signed_are_left_out(void **state)
     hold.contents.data[hold.contents.len - 1] ^= 1;
     push(&message);
     assert_int_equal(held(0), fc_version_make(1, 1));
-    fc_test_expect(&all.node.store, &all.peers[0].id, "urn:1", NULL);
+    fc_test_expect(&all.node.store, &all.peers[0].id, "urn:1", nullptr);
     assert_true(core_peers_left(&all, 0, FC_GOODBYE_INVALID));
     core_peers_hold_finish(&hold);
 }
@@ -363,5 +363,5 @@ int main(void)
         TEST(the_first_delta_of_an_incarnation_is_caught_up_to),
         TEST(a_feed_that_signs_twice_is_contested),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

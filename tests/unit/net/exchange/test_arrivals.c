@@ -29,7 +29,7 @@ static void a_push_moves_the_cursor(void **state)
 static void a_push_that_waits_is_asked_for_again(void **state)
 {
     struct fc_session *session = *state;
-    struct fc_buf head = {0};
+    struct fc_buf head = {};
     fc_test_publish_one(core_peers_store(&all, 0), &all.peers[0], "urn:1", "{}");
     fc_test_head_of(core_peers_store(&all, 0), &all.peers[0].id, &head);
     struct fc_wire record = {.kind = FC_WIRE_RECORD,
@@ -94,18 +94,18 @@ static void a_participant_cannot_flood_the_others(void **state)
     for (uint32_t i = 0; i < FC_RELAYED_BURST + 5; i++) {
         batch.heartbeat = true;
         assert_int_equal(fc_test_author(&all.node.store, &all.peers[0], &batch), FC_OK);
-        fc_arrivals_tell(core, &from, NULL);
+        fc_arrivals_tell(core, &from, nullptr);
     }
     assert_int_equal(spread->told[FC_SPREAD_FETCHED] - before, FC_RELAYED_BURST);
     batch.heartbeat = true;
     assert_int_equal(fc_test_author(&all.node.store, &all.peers[1], &batch), FC_OK);
-    fc_arrivals_tell(core, &from, NULL); /* another's are */
+    fc_arrivals_tell(core, &from, nullptr); /* another's are */
     assert_int_equal(spread->told[FC_SPREAD_FETCHED] - before, FC_RELAYED_BURST + 1);
     core->now_us += FC_SECOND_US;
     for (uint32_t i = 0; i < 2 * FC_RELAYED_PER_S; i++) {
         batch.heartbeat = true;
         assert_int_equal(fc_test_author(&all.node.store, &all.peers[0], &batch), FC_OK);
-        fc_arrivals_tell(core, &from, NULL);
+        fc_arrivals_tell(core, &from, nullptr);
     }
     assert_int_equal(spread->told[FC_SPREAD_FETCHED] - before,
                      FC_RELAYED_BURST + 1 + FC_RELAYED_PER_S);
@@ -136,7 +136,7 @@ static void a_new_epoch_tells_all_again(void **state)
     session->sync.reached = session->sync.index = 5;
     struct fc_core *core = core_peers_begin(&all);
     assert_int_equal(fc_replica_new_epoch(all.node.store.replica), FC_OK);
-    fc_arrivals_tell(core, NULL, NULL);
+    fc_arrivals_tell(core, nullptr, nullptr);
     core_peers_end(&all);
     struct fc_arrival_mark mark = fc_replica_arrival_mark(all.node.store.replica);
     assert_int_equal(spread->told[FC_SPREAD_OWN] - told, mark.index);
@@ -157,5 +157,5 @@ int main(void)
         TEST(what_is_new_is_told_once),
         TEST(a_new_epoch_tells_all_again),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -61,5 +61,5 @@ int main(void)
         cmocka_unit_test(a_readmission_starts_a_comparison_and_a_renewal_does_not),
         cmocka_unit_test(a_freeze_of_a_feed_that_is_not_held_starts_a_comparison),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

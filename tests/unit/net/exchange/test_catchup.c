@@ -19,10 +19,10 @@ struct served {
 static void serve_from(uint32_t peer, struct served *served)
 {
     struct fc_replica *replica = core_peers_store(&all, peer)->replica;
-    struct fc_resume at = {0};
+    struct fc_resume at = {};
     struct fc_codec *codec;
     bool done;
-    *served = (struct served){0};
+    *served = (struct served){};
     assert_int_equal(fc_replica_codec(replica, &codec), FC_OK);
     fc_test_head_of(&all.stores[peer], &all.peers[peer].id, &served->head);
     assert_int_equal(fc_replica_read_changes(replica, &all.peers[peer].id, 0, &at, SIZE_MAX / 2,
@@ -58,7 +58,7 @@ static void publish(const char *key)
 static struct fc_wire tell(enum fc_wire_kind asks)
 {
     struct fc_wire question;
-    struct fc_buf head = {0};
+    struct fc_buf head = {};
     fc_test_head_of(core_peers_store(&all, 0), &all.peers[0].id, &head);
     struct fc_wire record = {.kind = FC_WIRE_RECORD,
                              .record = {.mark = {1, 0, 0}, .record = fc_buf_span(&head)}};
@@ -71,7 +71,7 @@ static struct fc_wire tell(enum fc_wire_kind asks)
 static int begin(void **state)
 {
     (void)state;
-    core_peers_init(&all, 2, (struct fc_core_config){0});
+    core_peers_init(&all, 2, (struct fc_core_config){});
     core_peers_open(&all, 0);
     publish("urn:1");
     return 0;
@@ -180,10 +180,10 @@ static void more_than_the_quota_is_no_fault_of_the_peer(void **state)
     struct fc_test_party *owner = &all.peers[0];
     const struct fc_hash one = fc_key_hash(fc_span_str("a")), other = fc_key_hash(fc_span_str("b"));
     const bool ordered = fc_hash_cmp(&one, &other) < 0;
-    struct fc_test_batch batch = {0};
+    struct fc_test_batch batch = {};
     struct served before, after;
     fc_version version;
-    core_peers_init(&all, 0, (struct fc_core_config){0});
+    core_peers_init(&all, 0, (struct fc_core_config){});
     fc_test_party_init(owner, &all.fed, "full");
     owner->certificate.quota_entries = 1;
     fc_test_certify(owner, &all.fed);
@@ -220,7 +220,7 @@ static void rows_that_were_lost_here_are_no_fault_of_the_peer(void **state)
     serve(&served);
     struct fc_wire block = block_of(id, &served), first = block;
     first.block.done = false;
-    first.block.items = first.block.frames = (struct fc_span){0};
+    first.block.items = first.block.frames = (struct fc_span){};
     core_peers_hear(&all, 0, &first);
     assert_int_equal(fc_replica_begin(replica), FC_OK);
     assert_int_equal(fc_load_add(all.node.core->loads[0].load, fc_buf_span(&served.items),
@@ -249,7 +249,7 @@ static void a_load_waits_while_its_peer_sends_another(void **state)
 {
     (void)state;
     struct served served;
-    struct fc_buf head = {0};
+    struct fc_buf head = {};
     struct fc_wire first = tell(FC_WIRE_FEED), second = tell_second("urn:2", &head);
     struct fc_wire part = {
         .kind = FC_WIRE_BLOCK,
@@ -278,7 +278,7 @@ static void count_fetched(struct fc_spread *spread, const struct fc_arrival *arr
 
 static void fetch_two_feeds(const char *key)
 {
-    struct fc_buf head = {0};
+    struct fc_buf head = {};
     publish(key);
     const uint64_t first = tell(FC_WIRE_FEED).feed.id;
     const uint64_t second = tell_second(key, &head).feed.id;
@@ -313,7 +313,7 @@ static void one_load_of_a_peer_is_wide_at_a_time(void **state)
 {
     (void)state;
     struct served served;
-    struct fc_buf head = {0};
+    struct fc_buf head = {};
     all.node.core->config.batches = true;
     struct fc_wire first = tell(FC_WIRE_FEED);
     assert_int_equal(first.feed.credit, FC_CREDIT_BATCHES);
@@ -384,7 +384,7 @@ static void of_no_load(struct fc_wire *block, struct served *served)
 static void without_a_head(struct fc_wire *block, struct served *served)
 {
     (void)served;
-    block->block.head = (struct fc_span){0};
+    block->block.head = (struct fc_span){};
 }
 static void with_a_head_of_another_feed(struct fc_wire *block, struct served *served)
 {
@@ -416,7 +416,7 @@ static void with_frames_that_nothing_names(struct fc_wire *block, struct served 
 static void without_its_entries(struct fc_wire *block, struct served *served)
 {
     (void)served;
-    block->block.items = block->block.frames = (struct fc_span){0};
+    block->block.items = block->block.frames = (struct fc_span){};
 }
 static void with_nothing_newer(struct fc_wire *block, struct served *served)
 {
@@ -508,12 +508,12 @@ static void each_part_of_a_walk_meets_its_fate(void **state)
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct served served;
-        struct fc_buf places = {0};
+        struct fc_buf places = {};
         begin(state);
         uint64_t id = begin_walk(&served).walk.id;
         struct fc_wire nodes = nodes_of(id, &served, cases[i].depth, cases[i].count, &places);
         if (!cases[i].head)
-            nodes.nodes.head = (struct fc_span){0};
+            nodes.nodes.head = (struct fc_span){};
         core_peers_hear(&all, 0, &nodes);
         assert_int_equal(core_peers_left(&all, 0, FC_GOODBYE_INVALID), cases[i].fate == AVOIDED);
         assert_int_equal(held(), cases[i].held);
@@ -566,7 +566,7 @@ static void who_serves_nothing_three_times_loses_the_link(void **state)
 static void one_feed_is_loaded_from_one_peer(void **state)
 {
     (void)state;
-    struct fc_buf head = {0};
+    struct fc_buf head = {};
     core_peers_open(&all, 1);
     tell(FC_WIRE_FEED);
     fc_test_head_of(&all.stores[0], &all.peers[0].id, &head);
@@ -601,5 +601,5 @@ int main(void)
         TEST(who_serves_nothing_three_times_loses_the_link),
         TEST(one_feed_is_loaded_from_one_peer),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -10,7 +10,7 @@
 
 static int begin(void **state)
 {
-    core_peers_init(&all, 0, (struct fc_core_config){0});
+    core_peers_init(&all, 0, (struct fc_core_config){});
     *state = core_peers_begin(&all);
     return 0;
 }
@@ -66,5 +66,5 @@ int main(void)
         TEST(each_failure_doubles_the_rest),
         TEST(of_too_many_the_first_to_end_gives_way),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -45,7 +45,7 @@ static bool watch(void *ctx, uint32_t from, uint32_t to, struct fc_buf *message)
 {
     struct scene *scene = ctx;
     struct fc_wire wire;
-    struct fc_buf other = {0};
+    struct fc_buf other = {};
     assert_int_equal(fc_wire_decode(fc_buf_span(message), &wire), FC_OK);
     if (from == BERLIN)
         note_question(scene, &wire);
@@ -54,7 +54,7 @@ static bool watch(void *ctx, uint32_t from, uint32_t to, struct fc_buf *message)
     } else if (wire.kind == FC_WIRE_BLOCK && to == BERLIN && wire.block.id == scene->id) {
         scene->bytes += message->len;
         if (++scene->blocks == 2 && scene->loses)
-            wire.block.items = wire.block.frames = (struct fc_span){0};
+            wire.block.items = wire.block.frames = (struct fc_span){};
     }
     assert_int_equal(fc_wire_encode(&wire, &other), FC_OK);
     fc_buf_finish(message);
@@ -168,7 +168,7 @@ static void what_changed_meanwhile_follows(void **state)
     publish(scene, ENTRIES - 50, 100); /* before and behind where it stands */
     for (uint32_t i = 0; i < 30; i++) {
         (void)snprintf(key, sizeof key, "urn:%u", i);
-        assert_int_equal(fc_world_put(scene->world, PARIS, key, NULL), FC_OK);
+        assert_int_equal(fc_world_put(scene->world, PARIS, key, nullptr), FC_OK);
     }
     fc_world_group(scene->world, BERLIN, 0);
     fc_world_crash(scene->world, ROME);
@@ -260,7 +260,7 @@ static void resumes_a_changed_feed_from_another_peer_after_a_restart(void **stat
     publish(scene, ENTRIES - 20, 40);
     for (uint32_t i = 0; i < 30; i++) {
         (void)snprintf(key, sizeof key, "urn:%u", i);
-        assert_int_equal(fc_world_put(scene->world, PARIS, key, NULL), FC_OK);
+        assert_int_equal(fc_world_put(scene->world, PARIS, key, nullptr), FC_OK);
     }
     fc_world_heal(scene->world);
     converge(scene);
@@ -301,7 +301,7 @@ static void rows_that_an_older_release_began_to_purge_are_not_resumed(void **sta
     struct fc_txn *txn;
     assert_int_equal(fc_kv_begin(fc_replica_kv(fc_world_replica(scene->world, BERLIN)), true, &txn),
                      FC_OK);
-    struct fc_kv_scan scan = fc_kv_scan(txn, FC_TABLE_CONTENT, (struct fc_span){0});
+    struct fc_kv_scan scan = fc_kv_scan(txn, FC_TABLE_CONTENT, (struct fc_span){});
     assert_true(fc_kv_scan_next(&scan));
     fc_kv_scan_del(&scan);
     assert_int_equal(fc_kv_scan_end(&scan), FC_OK);
@@ -389,5 +389,5 @@ int main(void)
         cmocka_unit_test_teardown(a_restored_sync_expires, tear_down),
         cmocka_unit_test_teardown(restarts_do_not_keep_staged_rows_for_ever, tear_down),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

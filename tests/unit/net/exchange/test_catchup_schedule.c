@@ -13,7 +13,7 @@
 static void a_feed_waits_for_a_free_slot(void **state)
 {
     struct fc_core *core = all.node.core;
-    struct fc_buf head = {0};
+    struct fc_buf head = {};
     struct fc_wire feed;
     const struct fc_hash root = {{1}};
     assert_null(core->loads);
@@ -44,5 +44,5 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(a_feed_waits_for_a_free_slot, peers_setup, peers_teardown),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -22,7 +22,7 @@ static struct fc_wire asked; /* the last COMPARE or FETCH; its runs are gone wit
 static int begin(void **state)
 {
     struct fc_wire ping = {.kind = FC_WIRE_PING, .ping = {.mark = {EPOCH, 0, 0}}};
-    core_peers_init(&all, 2, (struct fc_core_config){0});
+    core_peers_init(&all, 2, (struct fc_core_config){});
     struct fc_session *session = core_peers_open(&all, 0);
     session->sync.needed = session->sync.compare_first = true;
     session->sync.index = 9;
@@ -60,7 +60,7 @@ static void who_lacks_nothing_is_in_sync(void **state)
 static void a_list_shows_what_the_peer_lacks(void **state)
 {
     for (uint32_t omitted = 0; omitted < 2; omitted++) {
-        struct fc_holding own = {0};
+        struct fc_holding own = {};
         struct fc_core_status status;
         struct fc_wire answer = sketch();
         begin(state);
@@ -189,7 +189,7 @@ static void what_is_lacking_is_fetched(void **state)
 {
     struct fc_session *session = *state;
     struct fc_participant participant;
-    struct fc_buf list = {0};
+    struct fc_buf list = {};
     lacks();
     struct fc_wire answer = records_of(&list, &newcomer.certificate_record, 1, 1);
     core_peers_hear(&all, 0, &answer);
@@ -216,7 +216,7 @@ static void only_what_was_asked_for_may_come(void **state)
         {false, 2, 2},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        struct fc_buf list = {0};
+        struct fc_buf list = {};
         begin(state);
         lacks();
         const struct fc_buf *record =
@@ -257,5 +257,5 @@ int main(void)
         cmocka_unit_test(only_what_was_asked_for_may_come),
         TEST(answers_to_nothing_are_not_read),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -72,9 +72,9 @@ static void begin(uint32_t nodes, uint64_t access_bps)
                                            .peers_active_max = NODES_MAX,
                                            .tamper = tamper,
                                            .observer = {.sent = count_sent}};
-    struct fc_world_member members[NODES_MAX] = {0};
+    struct fc_world_member members[NODES_MAX] = {};
     const uint8_t seed[32] = {1};
-    scene = (struct scene){0};
+    scene = (struct scene){};
     fc_rng_init(&scene.rng, seed);
     assert_int_equal(fc_world_create(&config, &scene.world), FC_OK);
     for (uint32_t i = 0; i < nodes; i++) {
@@ -86,7 +86,7 @@ static void begin(uint32_t nodes, uint64_t access_bps)
     fc_world_seed(scene.world, members, nodes, nodes);
     if (nodes > 3) /* the publisher is a hub then, with a fast line */
         fc_network_set_access(fc_world_network(scene.world), PUBLISHER,
-                              &(struct fc_network_access){0});
+                              &(struct fc_network_access){});
     for (uint32_t i = 0; i < nodes; i++)
         fc_world_start(scene.world, i);
     fc_world_run(scene.world, UINT64_C(20) * SECOND_US);
@@ -141,7 +141,7 @@ static bool is_current(uint32_t node, uint32_t owner)
 static enum fc_err count_with_ops(void *ctx, struct fc_span head, struct fc_span ops)
 {
     (void)head;
-    *(uint32_t *)ctx += ops.data != NULL;
+    *(uint32_t *)ctx += ops.data != nullptr;
     return FC_OK;
 }
 
@@ -222,7 +222,7 @@ static bool is_cached(uint32_t node)
 {
     const struct fc_feed feed = feed_at(node, PUBLISHER);
     const struct fc_block_id id = {feed.participant, feed.head_hash, feed.version};
-    return fc_block_cache_find(fc_world_core(scene.world, node), &id) != NULL;
+    return fc_block_cache_find(fc_world_core(scene.world, node), &id) != nullptr;
 }
 
 static void a_document_that_was_taken_down_is_not_served_from_the_cache(void **state)
@@ -306,7 +306,7 @@ static void send_lie(bool is_first)
     struct fc_wire message = {.kind = FC_WIRE_BLOCK,
                               .block = {.id = scene.lied_request, .mode = FC_MODE_CHANGES}};
     static uint8_t rubbish[200000];
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     if (is_first)
         message.block.head = fc_buf_span(&scene.lied_head);
     if (scene.lie == SENDS_RUBBISH && !is_first) { /* for a transfer that does not exist */
@@ -332,7 +332,7 @@ static uint64_t delay_us(uint32_t first_key)
     const struct fc_wire offer = {
         .kind = FC_WIRE_RECORD,
         .record = {.tag = fc_spread_plumtree.offer_tag, .record = fc_buf_span(&scene.lied_head)}};
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     scene.publisher_avoids_reader = false;
     assert_int_equal(fc_wire_encode(&offer, &bytes), FC_OK);
     fc_world_inject(scene.world, PUBLISHER, READER, fc_buf_span(&bytes));
@@ -419,5 +419,5 @@ int main(void)
         TEST(slow_publishers_get_through_at_a_hub_whose_slots_are_full),
         TEST(one_document_may_take_longer_than_the_timeout),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

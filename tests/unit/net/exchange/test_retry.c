@@ -33,10 +33,10 @@ static void what_waited_is_taken_when_it_can_be(void **state)
     struct fc_session *first = *state, *second = core_peers_session(&all, 1);
     struct fc_test_party newcomer;
     struct fc_test_box box = fc_test_box("newcomer", 7);
-    struct fc_buf descriptor = {0}, head = {0};
+    struct fc_buf descriptor = {}, head = {};
     struct fc_wire feed;
     fc_test_party_init(&newcomer, &all.fed, "newcomer");
-    fc_test_descriptor(&newcomer, &box, NULL, 1, &descriptor);
+    fc_test_descriptor(&newcomer, &box, nullptr, 1, &descriptor);
     const struct fc_hash root = {{1}};
     fc_test_next_head(&newcomer, fc_span_str("\x90"), &root, 1, 2, &head);
     push(0, &descriptor);
@@ -61,7 +61,7 @@ static void a_lie_is_found_out_later(void **state)
 {
     (void)state;
     struct fc_test_party newcomer;
-    struct fc_buf head = {0};
+    struct fc_buf head = {};
     fc_test_party_init(&newcomer, &all.fed, "newcomer");
     struct fc_head said = {.federation = all.fed.id,
                            .certificate = newcomer.certificate_hash,
@@ -82,9 +82,9 @@ static void a_lie_is_found_out_later(void **state)
 static void a_head_comes_of_age(void **state)
 {
     struct fc_session *session = *state;
-    struct fc_buf head = {0};
+    struct fc_buf head = {};
     struct fc_test_batch batch = {.heartbeat = true, .now_ms = FC_TEST_NOW_MS + FC_SKEW_MS + 9000};
-    assert_int_equal(fc_test_publish(core_peers_store(&all, 0), &all.peers[0], &batch, NULL),
+    assert_int_equal(fc_test_publish(core_peers_store(&all, 0), &all.peers[0], &batch, nullptr),
                      FC_OK);
     fc_test_head_of(&all.stores[0], &all.peers[0].id, &head);
     push(0, &head);
@@ -150,5 +150,5 @@ int main(void)
         TEST(news_that_never_came_is_asked_for),
         TEST(each_waits_for_its_own_time),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -24,7 +24,7 @@ static struct fc_wire ask(const struct fc_wire *question, enum fc_wire_kind kind
 
 static void publish(struct fc_test_batch *batch)
 {
-    assert_int_equal(fc_test_publish(&all.node.store, &all.self, batch, NULL), FC_OK);
+    assert_int_equal(fc_test_publish(&all.node.store, &all.self, batch, nullptr), FC_OK);
     assert_int_equal(core_node_step(&all.node, (struct fc_event){.kind = FC_EVENT_LOCAL}), FC_OK);
 }
 
@@ -100,7 +100,7 @@ static void a_page_is_closed_at_its_size(void **state)
                                            .endpoint_count = FC_ENDPOINTS_MAX,
                                            .seq = 1,
                                            .time_ms = FC_TEST_NOW_MS};
-        struct fc_buf body = {0}, record = {0};
+        struct fc_buf body = {}, record = {};
         int len = snprintf(endpoint, sizeof endpoint, "tcp://%0200d:7400", i);
         for (int j = 0; j < FC_ENDPOINTS_MAX; j++)
             descriptor.endpoints[j] = fc_span(endpoint, (size_t)len);
@@ -137,7 +137,7 @@ static struct fc_wire feed_since(fc_version since, uint64_t credit)
 static void the_first_block_says_what_comes(void **state)
 {
     struct fc_session *session = *state;
-    struct fc_test_batch batch = {0};
+    struct fc_test_batch batch = {};
     fc_test_batch_put(&batch, "urn:1", "{}");
     fc_test_batch_put(&batch, "urn:2", "{\"a\":1}");
     publish(&batch);
@@ -193,7 +193,7 @@ static char *noise(size_t len)
 static void credit_is_not_exceeded(void **state)
 {
     struct fc_session *session = *state;
-    struct fc_test_batch batch = {0};
+    struct fc_test_batch batch = {};
     struct fc_wire more = {.kind = FC_WIRE_MORE, .more = {.id = 5, .credit = 1}};
     struct fc_wire question = feed_since(0, 0), block;
     char *large = noise(900 * 1024), key[12];
@@ -225,7 +225,7 @@ static void feeds_take_turns_when_a_step_has_room_for_few(void **state)
 {
     enum { FEEDS = 8 };
     struct fc_session *session = *state;
-    struct fc_test_batch batch = {0};
+    struct fc_test_batch batch = {};
     char *large = noise((size_t)900 * 1024), key[16];
     for (int i = 0; i < 4; i++) {
         (void)snprintf(key, sizeof key, "urn:%d", i);
@@ -254,8 +254,8 @@ static void a_line_that_takes_all_gets_contents_as_kept(void **state)
     struct fc_session *session = *state;
     const struct fc_wire more = {.kind = FC_WIRE_MORE, .more = {.id = 5, .credit = 1}};
     struct fc_wire question = feed_since(0, 1), block = {.block = {.done = false}};
-    struct fc_test_batch batch = {0};
-    struct fc_buf bytes = {0}, items = {0}, frames = {0}, head = {0};
+    struct fc_test_batch batch = {};
+    struct fc_buf bytes = {}, items = {}, frames = {}, head = {};
     struct fc_test_node *store = core_peers_store(&all, 0);
     struct fc_codec *codec;
     struct fc_load *load;
@@ -306,9 +306,9 @@ static void a_line_that_takes_all_gets_contents_as_kept(void **state)
 static void small_feeds_go_as_they_are_kept_once_the_line_has_taken_some(void **state)
 {
     struct fc_session *session = *state;
-    struct fc_test_batch batch = {0};
+    struct fc_test_batch batch = {};
     struct fc_wire question = feed_since(0, 1), block;
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     char *text = noise(FC_BLOCK_BYTES);
     fc_test_batch_put(&batch, "urn:1", text);
     publish(&batch);
@@ -333,7 +333,7 @@ static void small_feeds_go_as_they_are_kept_once_the_line_has_taken_some(void **
 static bool sends_content(struct fc_session *session)
 {
     struct fc_wire question = feed_since(0, 1), block;
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     assert_int_equal(fc_wire_encode(&question, &bytes), FC_OK);
     session->wide = true;
     assert_int_equal(core_node_step(&all.node, (struct fc_event){.kind = FC_EVENT_MESSAGE,
@@ -366,7 +366,7 @@ static void a_damaged_content_is_left_out(void **state)
 static void credit_is_bounded_and_none_ends_it(void **state)
 {
     struct fc_session *session = *state;
-    struct fc_test_batch batch = {0};
+    struct fc_test_batch batch = {};
     struct fc_wire question = feed_since(0, 0);
     struct fc_wire more = {.kind = FC_WIRE_MORE, .more = {.id = 5, .credit = FC_CREDIT_MAX}};
     fc_test_batch_put(&batch, "urn:1", "{}");
@@ -387,9 +387,9 @@ static void credit_is_bounded_and_none_ends_it(void **state)
 static void a_walk_gets_nodes_or_entries(void **state)
 {
     (void)state;
-    struct fc_test_batch batch = {0};
-    struct fc_buf prefixes = {0};
-    const struct fc_prefix root = {0};
+    struct fc_test_batch batch = {};
+    struct fc_buf prefixes = {};
+    const struct fc_prefix root = {};
     char key[12];
     fc_wire_put_prefix(&prefixes, &root);
     struct fc_wire walk = {.kind = FC_WIRE_WALK,
@@ -420,8 +420,8 @@ static void a_walk_gets_nodes_or_entries(void **state)
 static void what_is_not_here_is_left_out(void **state)
 {
     (void)state;
-    struct fc_test_batch batch = {0};
-    struct fc_buf list = {0};
+    struct fc_test_batch batch = {};
+    struct fc_buf list = {};
     struct fc_hash here = fc_key_hash(fc_span_str("urn:1")), other = fc_key_hash(fc_span_str("x"));
     fc_test_batch_put(&batch, "urn:1", "{}");
     publish(&batch);
@@ -462,5 +462,5 @@ int main(void)
         TEST(a_walk_gets_nodes_or_entries),
         TEST(what_is_not_here_is_left_out),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

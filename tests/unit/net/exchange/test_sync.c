@@ -14,7 +14,7 @@ enum { EPOCH = 1 }; /* of the peers' hellos */
 
 static int begin(void **state)
 {
-    core_peers_init(&all, CORE_PEERS_MAX, (struct fc_core_config){0});
+    core_peers_init(&all, CORE_PEERS_MAX, (struct fc_core_config){});
     *state = core_peers_open(&all, 0);
     return 0;
 }
@@ -68,7 +68,7 @@ static void a_page_must_fit_what_it_says(void **state)
         {5, 5, false}, /* it leads nowhere: the same would be asked for ever */
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        struct fc_buf rows = {0};
+        struct fc_buf rows = {};
         begin(state);
         struct fc_wire page = page_of(&rows, cases[i].row, cases[i].next);
         miss_something(0);
@@ -82,7 +82,7 @@ static void a_page_must_fit_what_it_says(void **state)
 static void a_page_that_nobody_asked_for_is_not_read(void **state)
 {
     struct fc_session *session = *state;
-    struct fc_buf rows = {0};
+    struct fc_buf rows = {};
     struct fc_wire page = page_of(&rows, 9, 1); /* it would not fit */
     core_peers_hear(&all, 0, &page);
     assert_int_equal(session->state, FC_SESSION_OPEN);
@@ -236,5 +236,5 @@ int main(void)
         TEST(an_audit_that_never_ends_does_not_take_every_turn),
         TEST(a_peer_that_has_just_reconnected_is_audited_last),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -13,7 +13,7 @@
 static int begin(void **state)
 {
     (void)state;
-    core_peers_init(&all, 2, (struct fc_core_config){0});
+    core_peers_init(&all, 2, (struct fc_core_config){});
     core_peers_open(&all, 0);
     core_peers_open(&all, 1);
     return 0;
@@ -23,17 +23,17 @@ static int begin(void **state)
 static void push_bare(uint32_t count)
 {
     struct core_peers_hold hold;
-    struct fc_test_batch batch = {0};
+    struct fc_test_batch batch = {};
     static char keys[FC_TEST_BATCH_MAX][12];
     static uint32_t next;
     for (uint32_t i = 0; i < count; i++) {
         snprintf(keys[i], sizeof keys[i], "urn:%u", next++);
         fc_test_batch_put(&batch, keys[i], "{}");
     }
-    assert_int_equal(fc_test_publish(core_peers_store(&all, 0), &all.peers[0], &batch, NULL),
+    assert_int_equal(fc_test_publish(core_peers_store(&all, 0), &all.peers[0], &batch, nullptr),
                      FC_OK);
     struct fc_wire message = core_peers_delta(&all, 0, &hold);
-    message.delta.contents = (struct fc_wire_list){0};
+    message.delta.contents = (struct fc_wire_list){};
     core_peers_hear(&all, 0, &message);
     core_peers_hold_finish(&hold);
     fc_test_batch_finish(&batch);
@@ -57,13 +57,13 @@ static bool asked(struct fc_wire *want, fc_link *link)
 static void answer(uint32_t at, const struct fc_wire *want, bool skip)
 {
     struct fc_wire message = {.kind = FC_WIRE_CONTENTS, .contents = {.id = want->want.id}};
-    struct fc_buf list = {0};
+    struct fc_buf list = {};
     struct fc_unpack in;
     fc_wire_items(&in, &want->want.wants);
     while (fc_wire_more_items(&in)) {
         struct fc_hash participant, key_hash;
         struct fc_content content;
-        struct fc_buf frame = {0};
+        struct fc_buf frame = {};
         fc_wire_get_want(&in, &participant, &key_hash);
         message.contents.looked++;
         if (skip)
@@ -133,7 +133,7 @@ static void an_answer_to_nothing_changes_nothing(void **state)
     assert_true(asked(&want, &link));
     other = want;
     other.want.id++;
-    struct fc_buf kept = {0}; /* the request is gone with the next step */
+    struct fc_buf kept = {}; /* the request is gone with the next step */
     fc_buf_append(&kept, want.want.wants.bytes.data, want.want.wants.bytes.len);
     want.want.wants.bytes = other.want.wants.bytes = fc_buf_span(&kept);
     answer(0, &other, false); /* of no request */
@@ -234,5 +234,5 @@ int main(void)
         TEST(a_newly_lost_document_does_not_wait),
         TEST(silence_is_an_answer_too),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -22,7 +22,7 @@ static void pass(uint64_t for_ms)
 static int begin(void **state)
 {
     (void)state;
-    core_peers_init(&all, 3, (struct fc_core_config){0});
+    core_peers_init(&all, 3, (struct fc_core_config){});
     pass(SECOND_MS);
     return 0;
 }
@@ -56,7 +56,7 @@ static void say(const struct fc_test_party *party, const struct fc_hash *digest,
                                        .digest = *digest,
                                        .feeds = feeds,
                                        .time_ms = wall_ms() - ago_ms};
-    struct fc_buf body = {0}, record = {0};
+    struct fc_buf body = {}, record = {};
     assert_int_equal(fc_checkpoint_body(&checkpoint, &body), FC_OK);
     fc_test_sign(FC_RECORD_CHECKPOINT, &body, &party->feed, 1, &record);
     assert_int_equal(fc_test_add(&all.node.store, &record), FC_OK);
@@ -207,5 +207,5 @@ int main(void)
         TEST(who_stays_where_this_node_was_is_behind),
         TEST(of_the_time_before_nothing_is_said),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -14,7 +14,7 @@ enum { PLACES = 300, TIMES = 1000 };
 static void an_empty_agenda_has_nothing_due(void **state)
 {
     (void)state;
-    struct fc_agenda agenda = {0};
+    struct fc_agenda agenda = {};
     assert_int_equal(fc_agenda_next(&agenda, 0, TIMES), UINT32_MAX);
     assert_int_equal(fc_agenda_deadline_us(&agenda), UINT64_MAX);
 }
@@ -23,7 +23,7 @@ static void it_agrees_with_a_linear_scan_while_it_grows(void **state)
 {
     (void)state;
     struct fc_agenda_entry model[PLACES];
-    struct fc_agenda agenda = {0};
+    struct fc_agenda agenda = {};
     struct fc_rng rng;
     const uint8_t seed[32] = {1};
     fc_rng_init(&rng, seed);
@@ -57,5 +57,5 @@ int main(void)
         cmocka_unit_test(an_empty_agenda_has_nothing_due),
         cmocka_unit_test(it_agrees_with_a_linear_scan_while_it_grows),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

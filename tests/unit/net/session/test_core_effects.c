@@ -11,7 +11,7 @@
 
 static struct fc_buf buffer(const char *text)
 {
-    struct fc_buf buf = {0};
+    struct fc_buf buf = {};
     fc_buf_append(&buf, text, strlen(text));
     return buf;
 }
@@ -21,7 +21,7 @@ static void bytes_stay_where_they_are(void **state)
 {
     (void)state;
     enum { COUNT = 300 };
-    struct fc_effects effects = {0};
+    struct fc_effects effects = {};
     const uint8_t *places[COUNT];
     char text[16];
     for (fc_link i = 0; i < COUNT; i++) {
@@ -50,7 +50,7 @@ static void bytes_stay_where_they_are(void **state)
 static void half_a_message_is_none(void **state)
 {
     (void)state;
-    struct fc_effects effects = {0};
+    struct fc_effects effects = {};
     struct fc_buf message = buffer("half of");
     message.failed = true;
     fc_effects_send(&effects, 1, &message);
@@ -64,7 +64,7 @@ static void half_a_message_is_none(void **state)
 static void endpoints_are_copied(void **state)
 {
     (void)state;
-    struct fc_effects effects = {0};
+    struct fc_effects effects = {};
     const struct fc_key key = {{7}};
     char endpoint[] = "tcp://192.0.2.1:7400";
     fc_effects_dial(&effects, &key, fc_span_str(endpoint));
@@ -78,7 +78,7 @@ static void endpoints_are_copied(void **state)
 static void log_lines_are_one_line_and_short(void **state)
 {
     (void)state;
-    struct fc_effects effects = {0};
+    struct fc_effects effects = {};
     char longest[400];
     memset(longest, 'a', sizeof longest - 1);
     longest[sizeof longest - 1] = '\0';
@@ -100,5 +100,5 @@ int main(void)
         cmocka_unit_test(endpoints_are_copied),
         cmocka_unit_test(log_lines_are_one_line_and_short),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

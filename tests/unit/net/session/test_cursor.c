@@ -13,7 +13,7 @@ enum { EPOCH = 7 };
 
 static int begin(void **state)
 {
-    core_peers_init(&all, 2, (struct fc_core_config){0});
+    core_peers_init(&all, 2, (struct fc_core_config){});
     *state = core_peers_open(&all, 0);
     core_peers_open(&all, 1);
     core_peers_begin(&all);
@@ -151,7 +151,7 @@ static void in_sync_is_noted_with_its_time(void **state)
     fc_cursor_note_synced(all.node.core, session);
     assert_int_equal(session->synced_ms, all.node.core->wall_ms);
     assert_int_equal(all.node.core->synced_ms, all.node.core->wall_ms);
-    session->sync = (struct fc_sync){0};
+    session->sync = (struct fc_sync){};
 }
 
 int main(void)
@@ -172,5 +172,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(in_sync_is_noted_with_its_time, begin,
                                         peers_teardown_in_step),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -10,7 +10,7 @@
 
 static int begin(void **state)
 {
-    core_peers_init(&all, 1, (struct fc_core_config){0});
+    core_peers_init(&all, 1, (struct fc_core_config){});
     *state = core_peers_begin(&all);
     return 0;
 }
@@ -77,7 +77,7 @@ static void the_longest_unused_gives_way(void **state)
     assert_non_null(fc_peer_find(core, &linked));
     assert_non_null(fc_peer_find(core, &wanted));
     assert_non_null(fc_peer_find(core, &avoided));
-    fc_peer_find(core, &linked)->session = NULL;
+    fc_peer_find(core, &linked)->session = nullptr;
 }
 
 static void strikes_double_up_to_a_bound(void **state)
@@ -97,7 +97,7 @@ static void strikes_double_up_to_a_bound(void **state)
 static struct fc_span dialled(const struct core_peers *peers)
 {
     const struct fc_effect *dial = core_node_effect(&peers->node, FC_EFFECT_DIAL);
-    return dial ? dial->bytes : (struct fc_span){0};
+    return dial ? dial->bytes : (struct fc_span){};
 }
 
 /* One of a node's endpoints may be out of reach from here: the next dial takes the next. */
@@ -113,7 +113,7 @@ static void endpoints_take_turns(void **state)
         .endpoints = {fc_span_str("tcp://192.0.2.1:1"), fc_span_str("tcp://192.0.2.2:2")},
         .seq = 1,
         .time_ms = FC_TEST_NOW_MS};
-    struct fc_buf body = {0}, record = {0};
+    struct fc_buf body = {}, record = {};
     assert_int_equal(fc_descriptor_body(&descriptor, &body), FC_OK);
     fc_test_sign(FC_RECORD_DESCRIPTOR, &body, &all.peers[0].feed, 1, &record);
     struct fc_peer *peer = fc_peer_get(core, &all.peers[0].node.pub);
@@ -139,7 +139,7 @@ static void endpoints_take_turns(void **state)
 static void who_is_not_wanted_any_more_is_left_alone(void **state)
 {
     struct fc_core *core = *state;
-    struct fc_buf record = {0};
+    struct fc_buf record = {};
     fc_test_descriptor(&all.peers[0], &all.peers[0].node, "tcp://192.0.2.1:1", 1, &record);
     assert_int_equal(fc_replica_add_record(core->config.replica, fc_buf_span(&record)), FC_OK);
     fc_buf_finish(&record);
@@ -163,5 +163,5 @@ int main(void)
         TEST(the_longest_unused_gives_way), TEST(strikes_double_up_to_a_bound),
         TEST(endpoints_take_turns),         TEST(who_is_not_wanted_any_more_is_left_alone),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -13,7 +13,7 @@
 
 static int begin(void **state)
 {
-    core_peers_init(&all, 2, (struct fc_core_config){0});
+    core_peers_init(&all, 2, (struct fc_core_config){});
     *state = core_peers_open(&all, 0);
     core_peers_open(&all, 1);
     core_peers_begin(&all);
@@ -223,5 +223,5 @@ int main(void)
         TEST(a_push_that_is_likely_is_waited_for),
         TEST(a_head_from_the_future_waits_for_its_time),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -14,7 +14,7 @@
 
 static int begin(void **state)
 {
-    core_peers_init(&all, 1, (struct fc_core_config){0});
+    core_peers_init(&all, 1, (struct fc_core_config){});
     *state = core_peers_open(&all, 0);
     core_peers_begin(&all);
     return 0;
@@ -38,7 +38,7 @@ static uint64_t id_of(size_t at)
 
 static void refuse(struct fc_session *session, const struct fc_wire *message)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     assert_int_equal(fc_wire_encode(message, &bytes), FC_OK);
     fc_session_blocked(all.node.core, session, fc_buf_span(&bytes));
     fc_buf_finish(&bytes);
@@ -89,9 +89,9 @@ static void a_reader_that_never_reads_is_let_go(void **state)
 static void the_outbox_has_a_bound_in_bytes_too(void **state)
 {
     struct fc_session *session = *state;
-    fc_session_blocked(all.node.core, session, (struct fc_span){0});
+    fc_session_blocked(all.node.core, session, (struct fc_span){});
     for (uint32_t i = 0; i <= FC_OUTBOX_BYTES_MAX / FC_FRAME_BYTES_MAX; i++) {
-        struct fc_buf large = {0};
+        struct fc_buf large = {};
         assert_int_equal(session->state, FC_SESSION_OPEN);
         memset(fc_buf_extend(&large, FC_FRAME_BYTES_MAX), 0, FC_FRAME_BYTES_MAX);
         fc_session_send_bytes(all.node.core, session, &large);
@@ -143,7 +143,7 @@ static void a_refused_ping_makes_no_other(void **state)
     (void)state;
     core_peers_end(&all);
     struct fc_wire ping = {.kind = FC_WIRE_PING, .ping = {.nonce = 1}};
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     assert_int_equal(fc_wire_encode(&ping, &bytes), FC_OK);
     for (int round = 0; round < 3; round++) {
         struct fc_event event = {.kind = FC_EVENT_BLOCKED, .link = 1, .bytes = fc_buf_span(&bytes)};
@@ -187,7 +187,7 @@ static void who_is_punished_is_avoided(void **state)
 static void a_message_beyond_a_frame_stays_here(void **state)
 {
     struct fc_session *session = *state;
-    struct fc_buf large = {0};
+    struct fc_buf large = {};
     memset(fc_buf_extend(&large, FC_FRAME_BYTES_MAX), 0, FC_FRAME_BYTES_MAX);
     struct fc_wire message = {.kind = FC_WIRE_VIEW, .opaque = {fc_buf_span(&large)}};
     fc_session_send(all.node.core, session, &message);
@@ -212,5 +212,5 @@ int main(void)
         TEST(who_is_punished_is_avoided),
         TEST(a_message_beyond_a_frame_stays_here),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -12,7 +12,7 @@
 static int begin(void **state)
 {
     (void)state;
-    core_peers_init(&all, 1, (struct fc_core_config){0});
+    core_peers_init(&all, 1, (struct fc_core_config){});
     return 0;
 }
 
@@ -64,7 +64,7 @@ static void digests_follow_what_is_held(void **state)
 static void only_a_removal_takes_a_head_out(void **state)
 {
     for (int mode = FC_REVOKE_FREEZE; mode <= FC_REVOKE_REMOVE; mode++) {
-        struct fc_buf revocation = {0};
+        struct fc_buf revocation = {};
         begin(state);
         struct digests without = look();
         publish("urn:1");
@@ -146,5 +146,5 @@ int main(void)
         TEST(what_is_forgotten_was_never_here),
         TEST(only_faults_of_the_store_end_a_step),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

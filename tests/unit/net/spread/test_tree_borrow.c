@@ -203,5 +203,5 @@ int main(void)
         TEST(a_much_shorter_or_longer_route_is_passed_on),
         TEST(a_hub_takes_any_link_as_its_parent),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -243,5 +243,5 @@ int main(void)
         TEST(a_way_much_longer_than_the_usual_is_none),    TEST(who_leaves_is_no_parent),
         TEST(until_there_is_another_it_serves_on),         TEST(those_that_ask_are_answered),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

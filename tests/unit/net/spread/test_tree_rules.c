@@ -228,5 +228,5 @@ int main(void)
         TEST(links_beyond_the_last_are_left_to_the_cursor),
         TEST(bytes_that_are_no_message_are_punished),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -32,7 +32,7 @@ static struct pair open_pair(struct fc_intake *intake)
     assert_int_equal(getsockname(listener, (struct sockaddr *)&at, &len), 0);
     pair.far = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
     assert_int_equal(connect(pair.far, (struct sockaddr *)&at, len), 0);
-    pair.near = accept(listener, NULL, NULL);
+    pair.near = accept(listener, nullptr, nullptr);
     close(listener);
     pair.watched = fc_intake_watch(intake, pair.near);
     assert_int_not_equal(pair.watched, 0);
@@ -142,5 +142,5 @@ int main(void)
         cmocka_unit_test(all_together_have_a_bound),
         cmocka_unit_test(a_line_is_clear_when_all_is_on_its_way),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

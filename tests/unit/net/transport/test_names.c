@@ -47,7 +47,7 @@ static void answer_with(struct resolver *resolver, const char *const *texts, siz
 {
     pthread_mutex_lock(&resolver->lock);
     for (size_t i = 0; i < count; i++) {
-        resolver->answer[i].ipv6 = strchr(texts[i], ':') != NULL;
+        resolver->answer[i].ipv6 = strchr(texts[i], ':') != nullptr;
         snprintf(resolver->answer[i].text, sizeof resolver->answer[i].text, "%s", texts[i]);
     }
     resolver->count = count;
@@ -87,8 +87,8 @@ static int set_up(void **state)
 {
     static struct fixture fixture; /* outlives threads that are still looking something up */
     fixture = (struct fixture){.wake_fd = eventfd(0, EFD_CLOEXEC)};
-    pthread_mutex_init(&fixture.resolver.lock, NULL);
-    pthread_cond_init(&fixture.resolver.changed, NULL);
+    pthread_mutex_init(&fixture.resolver.lock, nullptr);
+    pthread_cond_init(&fixture.resolver.changed, nullptr);
     const struct fc_lookup lookup = {&fixture.resolver, find};
     *state = &fixture;
     return fc_names_create(&lookup, fixture.wake_fd, &fixture.names) == FC_OK ? 0 : -1;
@@ -129,7 +129,7 @@ static void families_take_turns(void **state)
     assert_int_equal(addresses.count, 5);
     for (uint32_t i = 0; i < addresses.count; i++) {
         assert_string_equal(addresses.list[i].text, order[i]);
-        assert_int_equal(addresses.list[i].ipv6, strchr(order[i], ':') != NULL);
+        assert_int_equal(addresses.list[i].ipv6, strchr(order[i], ':') != nullptr);
     }
 }
 
@@ -160,7 +160,7 @@ static void what_was_found_is_kept(void **state)
     assert_int_equal(fc_names_get(fixture->names, "host", now_ms, &addresses), FC_OK);
     assert_int_equal(fixture->resolver.calls, 1);
     /* Nothing is found any more: the old ones are better than none. */
-    answer_with(&fixture->resolver, NULL, 0);
+    answer_with(&fixture->resolver, nullptr, 0);
     now_ms += 1;
     assert_int_equal(fc_names_get(fixture->names, "host", now_ms, &addresses), FC_E_AGAIN);
     assert_string_equal(addresses.list[0].text, "192.0.2.1");
@@ -231,7 +231,7 @@ static void silence_is_told(void **state)
     /* That a name has no address is an answer. */
     assert_int_equal(fc_names_get(fixture->names, "nobody", 0, &addresses), FC_E_AGAIN);
     awaken(fixture);
-    assert_int_equal(fc_names_unanswered(fixture->names, NULL), 0);
+    assert_int_equal(fc_names_unanswered(fixture->names, nullptr), 0);
     set_dead(&fixture->resolver, true);
     assert_int_equal(fc_names_get(fixture->names, "first", 1000, &addresses), FC_E_AGAIN);
     awaken(fixture);
@@ -241,12 +241,13 @@ static void silence_is_told(void **state)
     /* One that hangs counts after a while. */
     assert_int_equal(fc_names_get(fixture->names, "slow", 1000, &addresses), FC_E_AGAIN);
     wait_for_calls(&fixture->resolver, 1);
-    assert_int_equal(fc_names_unanswered(fixture->names, NULL), 1);
+    assert_int_equal(fc_names_unanswered(fixture->names, nullptr), 1);
     fc_names_tick(fixture->names, 1000 + FC_NAMES_TIMEOUT_MS);
-    assert_int_equal(fc_names_unanswered(fixture->names, NULL), 2);
+    assert_int_equal(fc_names_unanswered(fixture->names, nullptr), 2);
     /* An answer to either ends it for both, and is asked for although nobody wants them now. */
     set_dead(&fixture->resolver, false);
-    for (uint64_t now_ms = 10000; fc_names_unanswered(fixture->names, NULL) > 0; now_ms += 5000) {
+    for (uint64_t now_ms = 10000; fc_names_unanswered(fixture->names, nullptr) > 0;
+         now_ms += 5000) {
         assert_true(now_ms < FC_NAMES_WANTED_MS);
         fc_names_tick(fixture->names, now_ms);
         awaken(fixture);
@@ -263,5 +264,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(names_that_hang_are_bounded, set_up, tear_down),
         cmocka_unit_test_setup_teardown(silence_is_told, set_up, tear_down),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

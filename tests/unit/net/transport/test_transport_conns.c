@@ -56,7 +56,7 @@ static uint32_t dial(struct scene *scene, uint8_t host)
     assert_int_equal(bind(scene->far[at], (struct sockaddr *)&from, sizeof from), 0);
     assert_int_equal(
         connect(scene->far[at], (struct sockaddr *)&scene->address, sizeof scene->address), 0);
-    scene->near[at] = accept(scene->listener, NULL, NULL);
+    scene->near[at] = accept(scene->listener, nullptr, nullptr);
     assert_true(scene->near[at] >= 0);
     return at;
 }
@@ -186,7 +186,7 @@ static void links_go_with_their_connections(void **state)
 {
     (void)state;
     struct scene scene;
-    struct lost lost = {0};
+    struct lost lost = {};
     begin(&scene, 8);
     for (uint32_t i = 0; i < 3; i++) {
         int fd = scene.near[dial(&scene, 1)];
@@ -217,5 +217,5 @@ int main(void)
         cmocka_unit_test(nobody_else_is_shut),
         cmocka_unit_test(links_go_with_their_connections),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

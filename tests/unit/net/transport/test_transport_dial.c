@@ -28,7 +28,7 @@ static size_t find(void *ctx, const char *host, struct fc_address *list, size_t 
     if (strncmp(host, "hangs", 5) == 0)
         return read(names.answer_fd, &byte, 1) > 0;
     while (strcmp(host, "node") == 0 && count < 4 && count < max && names.list[count]) {
-        list[count].ipv6 = strchr(names.list[count], ':') != NULL;
+        list[count].ipv6 = strchr(names.list[count], ':') != nullptr;
         snprintf(list[count].text, sizeof list[count].text, "%s", names.list[count]);
         count++;
     }
@@ -37,7 +37,7 @@ static size_t find(void *ctx, const char *host, struct fc_address *list, size_t 
 
 static struct fc_transport_config by_name(uint32_t handshake_ms)
 {
-    return (struct fc_transport_config){.handshake_ms = handshake_ms, .lookup = {NULL, find}};
+    return (struct fc_transport_config){.handshake_ms = handshake_ms, .lookup = {nullptr, find}};
 }
 
 static void start(struct link_pair *pair, uint32_t handshake_ms)
@@ -47,7 +47,7 @@ static void start(struct link_pair *pair, uint32_t handshake_ms)
     link_node_admit(&pair->a, &pair->b);
     link_node_admit(&pair->b, &pair->a);
     link_node_start(&pair->a, "tcp://127.0.0.1:*");
-    link_node_start_with(&pair->b, NULL, by_name(handshake_ms));
+    link_node_start_with(&pair->b, nullptr, by_name(handshake_ms));
 }
 
 static const char *port_of(const struct link_node *node)
@@ -67,7 +67,7 @@ static int listen_silently(const char *address, const struct link_node *node)
 {
     struct sockaddr_in at = {.sin_family = AF_INET};
     int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    at.sin_port = htons((uint16_t)strtoul(port_of(node), NULL, 10));
+    at.sin_port = htons((uint16_t)strtoul(port_of(node), nullptr, 10));
     assert_int_equal(inet_pton(AF_INET, address, &at.sin_addr), 1);
     assert_int_equal(bind(fd, (const struct sockaddr *)&at, sizeof at), 0);
     assert_int_equal(listen(fd, 0), 0);
@@ -103,9 +103,9 @@ static void all_addresses_are_tried(void **state)
     link_node_say(&pair.b, up->link, "hello");
     assert_non_null(link_node_await(&pair.a, &pair.b, FC_EVENT_MESSAGE));
     /* Where none answers, the dial fails, once. */
-    names.list[3] = NULL;
+    names.list[3] = nullptr;
     link_node_stop(&pair.b);
-    link_node_start_with(&pair.b, NULL, by_name(400));
+    link_node_start_with(&pair.b, nullptr, by_name(400));
     dial(&pair, "node");
     assert_non_null(link_node_await(&pair.b, &pair.a, FC_EVENT_DIAL_FAILED));
     link_node_idle(&pair.b, &pair.a, 100);
@@ -122,7 +122,7 @@ static void a_name_without_addresses_fails(void **state)
     (void)state;
     start(&pair, 1000);
     dial(&pair, "nobody");
-    struct fc_event *failed = link_node_await(&pair.b, NULL, FC_EVENT_DIAL_FAILED);
+    struct fc_event *failed = link_node_await(&pair.b, nullptr, FC_EVENT_DIAL_FAILED);
     assert_non_null(failed);
     assert_true(fc_key_eq(&failed->key, &pair.a.key));
     link_pair_stop(&pair);
@@ -139,7 +139,7 @@ static void a_name_that_hangs_holds_up_nobody(void **state)
     assert_int_equal(pipe(answer), 0);
     names.answer_fd = answer[0];
     names.list[0] = "127.0.0.1";
-    names.list[1] = NULL;
+    names.list[1] = nullptr;
     start(&pair, 5000);
     for (int i = 0; i < 8; i++) {
         snprintf(host, sizeof host, "hangs%d", i);
@@ -164,5 +164,5 @@ int main(void)
         cmocka_unit_test(a_name_without_addresses_fails),
         cmocka_unit_test(a_name_that_hangs_holds_up_nobody),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

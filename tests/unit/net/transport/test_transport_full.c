@@ -31,12 +31,12 @@ static void run_far(struct scene *scene, bool dials)
     struct link_node *far = &scene->far;
     char address[64];
     uint32_t count = 0;
-    start(far, dials ? NULL : "tcp://127.0.0.1:*");
+    start(far, dials ? nullptr : "tcp://127.0.0.1:*");
     if (dials) {
         if (read(scene->told[0], address, sizeof address) != sizeof address)
             _exit(5);
         link_node_dial(far, &scene->near.key, address);
-        struct fc_event *up = link_node_await(far, NULL, FC_EVENT_LINK_UP);
+        struct fc_event *up = link_node_await(far, nullptr, FC_EVENT_LINK_UP);
         if (!up)
             _exit(2);
         link_node_say(far, up->link, "hello");
@@ -44,7 +44,7 @@ static void run_far(struct scene *scene, bool dials)
         _exit(3);
     }
     for (;;) {
-        struct fc_event *event = link_node_await(far, NULL, FC_EVENT_MESSAGE);
+        struct fc_event *event = link_node_await(far, nullptr, FC_EVENT_MESSAGE);
         if (!event)
             continue;
         for (uint32_t i = 0; i < far->seen_count; i++) {
@@ -70,7 +70,7 @@ static void begin(struct scene *scene, bool far_dials)
     if (scene->child == 0)
         run_far(scene, far_dials);
     assert_true(scene->child > 0);
-    start(near, far_dials ? "tcp://127.0.0.1:*" : NULL);
+    start(near, far_dials ? "tcp://127.0.0.1:*" : nullptr);
     if (far_dials) {
         memcpy(address, link_node_address(near), sizeof address);
         assert_int_equal(write(scene->told[1], address, sizeof address), sizeof address);
@@ -79,7 +79,7 @@ static void begin(struct scene *scene, bool far_dials)
         link_node_dial(near, &scene->far.key, address);
     }
     struct fc_event *up =
-        link_node_await(near, NULL, far_dials ? FC_EVENT_MESSAGE : FC_EVENT_LINK_UP);
+        link_node_await(near, nullptr, far_dials ? FC_EVENT_MESSAGE : FC_EVENT_LINK_UP);
     assert_non_null(up);
     scene->link = up->link;
     link_node_forget(near);
@@ -91,7 +91,7 @@ static void end(struct scene *scene, uint32_t sent)
     int status;
     link_node_say(&scene->near, scene->link, "last");
     while (waitpid(scene->child, &status, WNOHANG) == 0)
-        link_node_idle(&scene->near, NULL, 20);
+        link_node_idle(&scene->near, nullptr, 20);
     assert_int_equal(status, 0);
     assert_int_equal(read(scene->pipe[0], &arrived, sizeof arrived), sizeof arrived);
     assert_int_equal(arrived, sent + 1);
@@ -124,7 +124,7 @@ static uint32_t stand_still(struct scene *scene, size_t len, uint32_t bound)
     kill(scene->child, SIGSTOP);
     uint32_t taken = fill(scene, fc_span(bytes, len), bound + 1);
     for (int i = 0; i < 40; i++) { /* the kernel takes some more */
-        link_node_idle(near, NULL, 10);
+        link_node_idle(near, nullptr, 10);
         if (link_node_find(near, FC_EVENT_WRITABLE)) {
             link_node_forget(near);
             taken += fill(scene, fc_span(bytes, len), bound + 1);
@@ -132,7 +132,7 @@ static uint32_t stand_still(struct scene *scene, size_t len, uint32_t bound)
     }
     assert_in_range(taken, 2, bound);
     kill(scene->child, SIGCONT);
-    assert_non_null(link_node_await(near, NULL, FC_EVENT_WRITABLE));
+    assert_non_null(link_node_await(near, nullptr, FC_EVENT_WRITABLE));
     assert_int_equal(near->seen_count, 1);
     link_node_forget(near);
     free(bytes);
@@ -143,7 +143,7 @@ static void a_full_link_says_so_and_recovers(void **state)
 {
     (void)state;
     for (int far_dials = 0; far_dials < 2; far_dials++) {
-        struct scene scene = {0};
+        struct scene scene = {};
         begin(&scene, far_dials);
         /* Large ones: 8 MiB wait here, the rest in the kernel. */
         uint32_t sent = stand_still(&scene, 1024 * 1024, 8 + 16);
@@ -158,5 +158,5 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_full_link_says_so_and_recovers),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

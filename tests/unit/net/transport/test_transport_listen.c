@@ -41,7 +41,7 @@ static enum fc_err listen_at(struct link_node *node, const char *endpoint, struc
                                          .ctx = node,
                                          .admits = link_node_admits,
                                          .handshake_ms = handshake_ms,
-                                         .lookup = {NULL, find}};
+                                         .lookup = {nullptr, find}};
     return fc_transport_create(&config, &node->transport, fault);
 }
 
@@ -60,7 +60,7 @@ static void every_address_is_reached(void **state)
     assert_null(fc_transport_endpoint(a.transport, 2));
     assert_string_equal(strrchr(fc_transport_endpoint(a.transport, 0), ':'),
                         strrchr(fc_transport_endpoint(a.transport, 1), ':'));
-    link_node_start(&b, NULL);
+    link_node_start(&b, nullptr);
     for (uint32_t i = 0; i < 2; i++) {
         link_node_dial(&b, &a.key, fc_transport_endpoint(a.transport, i));
         struct fc_event *up = link_node_await(&b, &a, FC_EVENT_LINK_UP);
@@ -122,5 +122,5 @@ int main(void)
         cmocka_unit_test(what_is_this_machines_will_do),
         cmocka_unit_test(what_cannot_be_is_told),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

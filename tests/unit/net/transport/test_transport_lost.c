@@ -37,7 +37,7 @@ static int read_late(struct story *story)
     snprintf(address, sizeof address, "%s", link_node_address(reader));
     if (write(story->to_parent[1], address, sizeof address) != sizeof address)
         return 3;
-    struct fc_event *event = link_node_await(reader, NULL, FC_EVENT_MESSAGE);
+    struct fc_event *event = link_node_await(reader, nullptr, FC_EVENT_MESSAGE);
     if (!event)
         return 4;
     fc_link link = event->link;
@@ -50,7 +50,7 @@ static int read_late(struct story *story)
     if (err != FC_OK && err != FC_E_CLOSED)
         return 6;
     usleep(200000);
-    if (!link_node_await(reader, NULL, FC_EVENT_LINK_DOWN))
+    if (!link_node_await(reader, nullptr, FC_EVENT_LINK_DOWN))
         return 7;
     link_node_stop(reader);
     return 0;
@@ -126,7 +126,7 @@ static void what_a_lost_peer_left_makes_no_link(void **state)
     enum { MESSAGES = 60, READ = 40 }; /* beyond a burst: the end has been noticed by then */
     static struct link_pair pair;
     struct fc_event event;
-    link_pair_start(&pair, (struct fc_transport_config){0});
+    link_pair_start(&pair, (struct fc_transport_config){});
     for (int i = 0; i < MESSAGES; i++) {
         link_node_say(&pair.b, pair.of_b, "x");
         usleep(2000);
@@ -157,5 +157,5 @@ int main(void)
         cmocka_unit_test(a_peer_that_pings_is_lost),
         cmocka_unit_test(what_a_lost_peer_left_makes_no_link),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

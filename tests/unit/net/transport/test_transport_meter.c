@@ -63,5 +63,5 @@ int main(void)
         cmocka_unit_test(who_waits_is_woken),
         cmocka_unit_test(one_message_always_fits),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

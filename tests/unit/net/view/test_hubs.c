@@ -129,7 +129,7 @@ static void begin(struct scene shape, struct fc_network_config links, uint32_t d
 
 static void start(struct scene shape)
 {
-    begin(shape, (struct fc_network_config){0}, FC_LIGHT_NONE);
+    begin(shape, (struct fc_network_config){}, FC_LIGHT_NONE);
 }
 
 static int end(void **state)
@@ -215,7 +215,7 @@ static void the_only_spare_hub_takes_over_during_its_audit(void **state)
 static void a_late_hub_gets_its_share(void **state)
 {
     (void)state;
-    begin((struct scene){.nodes = 605, .hubs = 5}, (struct fc_network_config){0}, 4);
+    begin((struct scene){.nodes = 605, .hubs = 5}, (struct fc_network_config){}, 4);
     expect_links(3, 3);
     fc_light_start(scene.light, 4, FC_LIGHT_NONE);
     run(60ULL * SECOND);
@@ -495,5 +495,5 @@ int main(void)
         TEST(a_named_hub_is_kept_retried_and_replaced),
         TEST(reachable_nodes_that_name_each_other_stay_linked),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

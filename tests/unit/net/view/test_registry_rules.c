@@ -161,7 +161,7 @@ static void open_link(size_t at)
 static void hear(size_t at, struct fc_view_message message)
 {
     struct fc_key key = key_of(at);
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     fc_view_encode(&message, &bytes);
     fc_view_registry.on_message(host.view, &key, fc_buf_span(&bytes), host.now_us);
     fc_buf_finish(&bytes);
@@ -271,7 +271,7 @@ static void nobody_is_made_room_for_twice(void **state)
     host.now_us += SECOND_US;
     assert_true(ask(10, FC_VIEW_HIGH));
     struct fc_key key = key_of(10);
-    drop(NULL, &key);
+    drop(nullptr, &key);
     assert_true(ask(11, FC_VIEW_LOW)); /* its place */
     host.now_us += 60 * SECOND_US;
     assert_false(ask(10, FC_VIEW_HIGH));
@@ -529,5 +529,5 @@ int main(void)
         TEST(an_answer_that_comes_too_late_is_declined),
         TEST(messages_of_other_views_are_passed_over),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -161,5 +161,5 @@ int main(void)
         cmocka_unit_test(links_have_a_bound),
         cmocka_unit_test(places_are_given_on),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -29,7 +29,7 @@ static int begin(void **state)
     fc_test_admit(&store, &fed, &rich);
     fc_test_admit(&store, &fed, &poor);
     for (unsigned i = 0; i < NODES; i++) {
-        struct fc_buf record = {0};
+        struct fc_buf record = {};
         boxes[i] = fc_test_box("more", i);
         fc_test_descriptor(&rich, &boxes[i], "tcp://192.0.2.1:1", 1, &record);
         assert_int_equal(fc_test_add(&store, &record), FC_OK);
@@ -86,7 +86,7 @@ static void many_nodes_give_an_operator_no_more_weight(void **state)
     struct fc_rng rng;
     struct fc_view_node node;
     uint32_t of_poor = 0;
-    struct fc_buf record = {0};
+    struct fc_buf record = {};
     fc_rng_init(&rng, seed);
     for (int i = 0; i < 100; i++) {
         assert_true(fc_view_ledger_draw(ledger(), below, &rng, &node));

@@ -76,7 +76,7 @@ static void begin(uint32_t count, enum behaviour behaviour)
                                        .random = middle,
                                        .bootstrap = scene.list,
                                        .bootstrap_count = count};
-    fc_visits_init(&scene.visits, &scene.host, in_use, NULL);
+    fc_visits_init(&scene.visits, &scene.host, in_use, nullptr);
 }
 
 static int finish(void **state)
@@ -184,5 +184,5 @@ int main(void)
         cmocka_unit_test_teardown(visits_become_rare_but_never_stop, finish),
         cmocka_unit_test_teardown(a_new_list_starts_only_the_new_visits, finish),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

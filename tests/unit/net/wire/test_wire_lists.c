@@ -24,7 +24,7 @@ static void put_row(struct fc_buf *out)
 static void put_content(struct fc_buf *out)
 {
     const struct fc_content content = {.bytes = fc_span_str("{}")};
-    fc_wire_put_content(out, NULL, &content);
+    fc_wire_put_content(out, nullptr, &content);
 }
 static void put_content_of(struct fc_buf *out)
 {
@@ -37,11 +37,11 @@ static void put_want(struct fc_buf *out)
 }
 static void put_prefix(struct fc_buf *out)
 {
-    fc_wire_put_prefix(out, &(struct fc_prefix){0});
+    fc_wire_put_prefix(out, &(struct fc_prefix){});
 }
 static void put_place(struct fc_buf *out)
 {
-    fc_wire_put_place(out, &(struct fc_wire_place){0});
+    fc_wire_put_place(out, &(struct fc_wire_place){});
 }
 
 /* Where each kind of message has its list. */
@@ -64,7 +64,7 @@ static const struct {
 
 static enum fc_err pass(const struct fc_wire *message)
 {
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     struct fc_wire back;
     assert_int_equal(fc_wire_encode(message, &out), FC_OK);
     enum fc_err err = fc_wire_decode(fc_buf_span(&out), &back);
@@ -78,7 +78,7 @@ static void lists_have_their_bounds(void **state)
     for (size_t i = 0; i < sizeof lists / sizeof *lists; i++) {
         struct fc_wire message = {.kind = lists[i].kind};
         struct fc_wire_list *list = (void *)((char *)&message + lists[i].list);
-        struct fc_buf items = {0};
+        struct fc_buf items = {};
         for (uint32_t j = 0; j < lists[i].max; j++)
             lists[i].put(&items);
         *list = (struct fc_wire_list){lists[i].max, fc_buf_span(&items)};
@@ -161,7 +161,7 @@ static void numbers_have_their_bounds(void **state)
 /* What is absent is nil; an empty run would be a second way to say so. */
 static void absent_is_said_in_one_way(void **state)
 {
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     struct fc_wire message;
     (void)state;
     for (int empty = 0; empty < 2; empty++) {
@@ -170,7 +170,7 @@ static void absent_is_said_in_one_way(void **state)
         fc_pack_uint(&out, FC_WIRE_NODES);
         fc_pack_uint(&out, 1);
         if (empty)
-            fc_pack_bin(&out, (struct fc_span){0});
+            fc_pack_bin(&out, (struct fc_span){});
         else
             fc_pack_nil(&out);
         fc_pack_array(&out, 0);
@@ -205,5 +205,5 @@ int main(void)
         cmocka_unit_test(absent_is_said_in_one_way),
         cmocka_unit_test(runs_are_whole),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

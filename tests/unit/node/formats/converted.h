@@ -20,7 +20,7 @@ struct converted {
 static inline const struct converted *converted(const char *text)
 {
     static struct converted result;
-    struct fc_catalogue catalogue = {0};
+    struct fc_catalogue catalogue = {};
     struct fc_error fault;
     char *copy = strdup(text);
     assert_non_null(copy);
@@ -28,7 +28,7 @@ static inline const struct converted *converted(const char *text)
         *at = '"';
     const struct fc_catalogue_file file = {"file", "https://p.example/file", fc_span_str(copy)};
     result = (struct converted){
-        .err = fc_catalogue_file_add(&catalogue, &file, &(struct fc_file_format){0}, &fault)};
+        .err = fc_catalogue_file_add(&catalogue, &file, &(struct fc_file_format){}, &fault)};
     if (result.err == FC_OK) {
         size_t count;
         assert_int_equal(fc_schema_org_to_dcat(&catalogue), FC_OK);
@@ -58,6 +58,6 @@ static inline void assert_converted_has(const struct converted *result, const ch
             fail_msg("no \"%s\" in:\n%s", *wanted, result->lines);
 }
 #define ASSERT_HAS(result, ...)                                                                    \
-    assert_converted_has(result, (const char *const[]){__VA_ARGS__, NULL})
+    assert_converted_has(result, (const char *const[]){__VA_ARGS__, nullptr})
 
 #endif

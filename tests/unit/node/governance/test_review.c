@@ -34,24 +34,24 @@ static void an_end_is_told_a_month_before(void **state)
 static void two_governors_sign_one_after_the_other(void **state)
 {
     static const struct command_case cases[] = {
-        {"key new feed alpha", 0, "", NULL},
-        {"key new recovery alpha", 0, "", NULL},
-        {HOSTED, 0, "", NULL},
-        {"review", 0, "0 to review", NULL},
+        {"key new feed alpha", 0, "", nullptr},
+        {"key new recovery alpha", 0, "", nullptr},
+        {HOSTED, 0, "", nullptr},
+        {"review", 0, "0 to review", nullptr},
         {"review --yes", FC_EXIT_USAGE, "", "specify yours with --key"},
-        {"review none.fcr", FC_EXIT_MISSING, NULL, "none.fcr"},
+        {"review none.fcr", FC_EXIT_MISSING, nullptr, "none.fcr"},
         {"review alpha.fcr --key alice.key", 0, "admit until ", "--yes for all"},
         {"review alpha.fcr --key alice.key --only 00000000", FC_EXIT_MISSING, "",
          "no pending item has that id"},
-        {"review alpha.fcr --key alice.key --yes", 0, "1 need more signatures: send ", NULL},
-        {"participants", 0, "Nimbus", NULL},
+        {"review alpha.fcr --key alice.key --yes", 0, "1 need more signatures: send ", nullptr},
+        {"participants", 0, "Nimbus", nullptr},
         /* once is enough */
-        {"review --key alice.key --yes", 0, "signed by 1 of 2, including you", NULL},
+        {"review --key alice.key --yes", 0, "signed by 1 of 2, including you", nullptr},
         {"review --json", 0, "\"signatures\":1,\"needed\":2,\"signed\":false,\"complete\":false",
-         NULL},
-        {"review --key bruno.key --yes", 0, "1 complete and submitted", NULL},
-        {"participants", 0, "Alpha", NULL},
-        {"review", 0, "0 to review", NULL},
+         nullptr},
+        {"review --key bruno.key --yes", 0, "1 complete and submitted", nullptr},
+        {"participants", 0, "Alpha", nullptr},
+        {"review", 0, "0 to review", nullptr},
         /* what others wrote */
         {"revoke Alpha --remove --reason 'left us' --key alice.key --out gone.fcr", 0, "1 of 2",
          ""},
@@ -59,8 +59,8 @@ static void two_governors_sign_one_after_the_other(void **state)
         {"review gone.fcr next.fcr --key carla.key --yes", FC_EXIT_REFUSED,
          "1 complete and submitted", "remove all entries of Alpha"},
         {"charter refresh next.fcr --key alice.key", 0, "1 of 2", "carries over 1 more"},
-        {"review next.fcr --key carla.key --yes", 0, "1 complete and submitted", NULL},
-        {"charter show", 0, "charter 2 of Next", NULL},
+        {"review next.fcr --key carla.key --yes", 0, "1 complete and submitted", nullptr},
+        {"charter show", 0, "charter 2 of Next", nullptr},
     };
     COMMANDS_HOLD(*state, cases);
 }
@@ -68,28 +68,28 @@ static void two_governors_sign_one_after_the_other(void **state)
 static void who_has_no_node_signs_a_file(void **state)
 {
     static const struct command_case cases[] = {
-        {"review app.fcr --key alice.key --yes --out half.fcr", 0, "send half.fcr to", NULL},
+        {"review app.fcr --key alice.key --yes --out half.fcr", 0, "send half.fcr to", nullptr},
         {"--home away review half.fcr --records charter.fcr --key bruno.key --yes", FC_EXIT_USAGE,
          "", "requires FILE and --out"},
         {"--home away review half.fcr --records charter.fcr --key bruno.key --yes --out back.fcr",
          0, "1 written to back.fcr: send it to", "charter.fcr is out of date"},
-        {"review back.fcr", 0, "1 complete and submitted", NULL},
+        {"review back.fcr", 0, "1 complete and submitted", nullptr},
     };
     COMMANDS_HOLD(*state, cases);
 }
 
 static void the_passphrase_is_asked_for_once(void **state)
 {
-    static const char *const made[] = {"correct horse\n", "correct horse\n", NULL};
-    static const char *const typed[] = {"9\n", "1 2\n", "correct horse\n", NULL};
+    static const char *const made[] = {"correct horse\n", "correct horse\n", nullptr};
+    static const char *const typed[] = {"9\n", "1 2\n", "correct horse\n", nullptr};
     struct command_shell *shell = *state;
     static const struct command_case before[] = {
         {"charter rotate --add Dora,ES,dora.key --key alice.key --key bruno.key --key carla.key "
          "--submit --out next.fcr",
          0, "3 of 3", ""},
-        {"key new feed alpha", 0, "", NULL},
-        {"key new recovery alpha", 0, "", NULL},
-        {HOSTED, 0, "", NULL},
+        {"key new feed alpha", 0, "", nullptr},
+        {"key new recovery alpha", 0, "", nullptr},
+        {HOSTED, 0, "", nullptr},
     };
     assert_int_equal(command_typed(shell, "key new governor --seal --out dora.key", made), 0);
     COMMANDS_HOLD(shell, before);
@@ -102,17 +102,17 @@ static void what_ends_is_told_and_renewed(void **state)
     struct command_shell *shell = *state;
     command_file(shell, "offer.json", "{\"id\":\"https://x.example/1\"}");
     static const struct command_case cases[] = {
-        {"status --json", 0, "\"certificates_ending_count\":0,\"certificates_ending\":[]", NULL},
-        {"publish offer.json --quiet", 0, "Nimbus Cloud: ", NULL},
+        {"status --json", 0, "\"certificates_ending_count\":0,\"certificates_ending\":[]", nullptr},
+        {"publish offer.json --quiet", 0, "Nimbus Cloud: ", nullptr},
         {"admit app.fcr --days 12 --key alice.key --key bruno.key --submit --quiet --out soon.fcr",
-         0, "2 of 2", NULL},
-        {"status", 0, "Nimbus Cloud: the certificate expires in 1", NULL},
-        {"status --json", 0, "\"certificates_ending_count\":1", NULL},
+         0, "2 of 2", nullptr},
+        {"status", 0, "Nimbus Cloud: the certificate expires in 1", nullptr},
+        {"status --json", 0, "\"certificates_ending_count\":1", nullptr},
         {"publish offer.json --quiet", 0,
          "Nimbus Cloud: ", "the certificate of Nimbus Cloud expires in 1"},
-        {"review --key alice.key --key bruno.key --yes", 0, "renew until ", NULL},
-        {"status --json", 0, "\"certificates_ending_count\":0", NULL},
-        {"publish offer.json --quiet", 0, "Nimbus Cloud: ", NULL},
+        {"review --key alice.key --key bruno.key --yes", 0, "renew until ", nullptr},
+        {"status --json", 0, "\"certificates_ending_count\":0", nullptr},
+        {"publish offer.json --quiet", 0, "Nimbus Cloud: ", nullptr},
     };
     COMMANDS_HOLD(shell, cases);
 }
@@ -127,5 +127,5 @@ int main(void)
         EACH(the_passphrase_is_asked_for_once),
         EACH(what_ends_is_told_and_renewed),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

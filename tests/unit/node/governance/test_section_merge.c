@@ -31,18 +31,18 @@ static void write_mirrors(const char *items, struct fc_buf *out)
 static void check(const char *base, const char *proposed, const char *in_force,
                   const char *expected)
 {
-    struct fc_buf data[3] = {0};
+    struct fc_buf data[3] = {};
     if (base)
         write_mirrors(base, &data[0]);
     write_mirrors(proposed, &data[1]);
     write_mirrors(in_force, &data[2]);
     const struct fc_section_versions versions = {fc_buf_span(&data[0]), fc_buf_span(&data[1]),
                                                  fc_buf_span(&data[2])};
-    struct fc_buf merged = {0};
-    struct fc_mirrors mirrors = {0};
+    struct fc_buf merged = {};
+    struct fc_mirrors mirrors = {};
     bool changes = false;
     assert_int_equal(fc_section_merge(FC_MIRRORS_SECTION, &versions, &merged, &changes), FC_OK);
-    assert_int_equal(fc_mirrors_parse(fc_buf_span(&merged), &mirrors, NULL), FC_OK);
+    assert_int_equal(fc_mirrors_parse(fc_buf_span(&merged), &mirrors, nullptr), FC_OK);
 
     char items[16] = "";
     for (size_t i = 0; i < mirrors.count; i++) {
@@ -61,7 +61,7 @@ static void check(const char *base, const char *proposed, const char *in_force,
 static void both_changes_are_kept(void **state)
 {
     (void)state;
-    check(NULL, "a1", "b1", "b1a1");
+    check(nullptr, "a1", "b1", "b1a1");
     check("a1b1", "a2b1", "a1b3", "a2b3");
     check("a1b1", "b1", "a1b1c1", "b1c1");
 }
@@ -91,8 +91,8 @@ static void a_change_that_is_in_force_changes_nothing(void **state)
 static void a_malformed_version_is_refused(void **state)
 {
     (void)state;
-    struct fc_buf proposed = {0};
-    struct fc_buf merged = {0};
+    struct fc_buf proposed = {};
+    struct fc_buf merged = {};
     bool changes = false;
     write_mirrors("a1", &proposed);
     const struct fc_section_versions versions = {.proposed = fc_buf_span(&proposed),
@@ -112,5 +112,5 @@ int main(void)
         cmocka_unit_test(a_change_that_is_in_force_changes_nothing),
         cmocka_unit_test(a_malformed_version_is_refused),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -28,7 +28,7 @@ static void run(void *arg)
 {
     struct work *work = arg;
     pthread_getname_np(pthread_self(), work->name, sizeof work->name);
-    pthread_sigmask(SIG_BLOCK, NULL, &work->blocked);
+    pthread_sigmask(SIG_BLOCK, nullptr, &work->blocked);
     work->role = fc_thread_role();
     work->has_begun = true;
     while (!work->may_end)
@@ -45,7 +45,7 @@ static enum fc_err submit(struct work *work, const struct fc_call_kind *kind)
 
 static void a_slow_call_delays_only_its_own_kind(void **state)
 {
-    struct work slow = {0}, next = {.may_end = true}, refused = {0}, unrelated = {.may_end = true};
+    struct work slow = {}, next = {.may_end = true}, refused = {}, unrelated = {.may_end = true};
     (void)state;
     assert_true(fc_call_is_done(&slow.call));
     assert_int_equal(submit(&slow, &limited), FC_OK);
@@ -76,7 +76,7 @@ static void notify(struct fc_background_call *call)
 
 static void closing_a_group_cancels_and_waits(void **state)
 {
-    struct fc_call_group group = {0};
+    struct fc_call_group group = {};
     (void)state;
     running.call = cancelled.call = (struct fc_background_call){.then = notify, .group = &group};
     assert_int_equal(submit(&running, &limited), FC_OK);
@@ -93,5 +93,5 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(a_slow_call_delays_only_its_own_kind),
                                        cmocka_unit_test(closing_a_group_cancels_and_waits)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

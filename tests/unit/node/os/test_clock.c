@@ -41,5 +41,5 @@ int main(void)
         cmocka_unit_test(times_are_for_people),
         cmocka_unit_test(dates_are_those_of_the_calendar),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

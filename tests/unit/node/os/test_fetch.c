@@ -44,7 +44,7 @@ static void say(int fd, const char *head, const void *body, size_t len)
 static void say_much(int fd)
 {
     static const uint8_t zeros[BYTES_MAX + 1];
-    struct fc_buf packed = {0};
+    struct fc_buf packed = {};
     if (fc_gzip_pack(fc_span(zeros, sizeof zeros), &packed) == FC_OK)
         say(fd, "200 OK\r\nContent-Encoding: gzip", packed.data, packed.len);
     fc_buf_finish(&packed);
@@ -56,9 +56,9 @@ static void say_misencoded(int fd, const char *kind)
     static const uint8_t zeros[500];
     static const char plain_length[] =
         "HTTP/1.1 200 OK\r\nContent-Encoding: gzip\r\nContent-Length: 500\r\n\r\n";
-    struct fc_buf packed = {0};
+    struct fc_buf packed = {};
     char byte;
-    const bool is_plain_wanted = strstr(kind, "Accept-Encoding: identity") != NULL;
+    const bool is_plain_wanted = strstr(kind, "Accept-Encoding: identity") != nullptr;
     if (strncmp(kind, "unknown", 7) == 0) {
         say(fd, "200 OK\r\nContent-Encoding: UTF-8", zeros, sizeof zeros);
     } else if (strncmp(kind, "untrue", 6) == 0) {
@@ -94,7 +94,7 @@ static void answer(int fd, const char *path)
     static const char body[BYTES_MAX + 1];
     static const char cut[] = "HTTP/1.1 200 OK\r\nContent-Length: 10\r\n\r\nfour";
     char head[80];
-    unsigned long number = strtoul(path + strcspn(path, "0123456789 "), NULL, 10);
+    unsigned long number = strtoul(path + strcspn(path, "0123456789 "), nullptr, 10);
     if (strncmp(path, "/size/", 6) == 0) {
         say(fd, "200 OK", body, number);
     } else if (strncmp(path, "/redirect/0", 11) == 0) {
@@ -107,7 +107,7 @@ static void answer(int fd, const char *path)
     } else if (strncmp(path, "/away", 5) == 0) { /* to this server by another name */
         const char *host = strstr(path, "Host: 127.0.0.1:");
         snprintf(head, sizeof head, "302 Found\r\nLocation: http://localhost:%lu/head",
-                 host ? strtoul(host + 16, NULL, 10) : 0);
+                 host ? strtoul(host + 16, nullptr, 10) : 0);
         say(fd, head, "", 0);
     } else if (strncmp(path, "/second/", 8) == 0) { /* to a port of another loopback address */
         snprintf(head, sizeof head, "302 Found\r\nLocation: http://127.0.0.2:%lu/", number);
@@ -140,13 +140,13 @@ static void answer(int fd, const char *path)
 static void *serve(void *ctx)
 {
     struct server *server = ctx;
-    for (int fd; (fd = accept(server->fd, NULL, NULL)) >= 0; close(fd)) {
+    for (int fd; (fd = accept(server->fd, nullptr, nullptr)) >= 0; close(fd)) {
         ssize_t len = recv(fd, server->request, sizeof server->request - 1, 0);
         server->request[len > 0 ? len : 0] = 0;
         atomic_fetch_add(&server->asked, 1);
         answer(fd, server->request + strcspn(server->request, " ") + 1);
     }
-    return NULL;
+    return nullptr;
 }
 
 static int setup(void **state)
@@ -163,14 +163,14 @@ static int setup(void **state)
     }
     server->port = ntohs(at.sin_port);
     *state = server;
-    return pthread_create(&server->thread, NULL, serve, server);
+    return pthread_create(&server->thread, nullptr, serve, server);
 }
 
 static int teardown(void **state)
 {
     struct server *server = *state;
     shutdown(server->fd, SHUT_RDWR); /* which ends accept() */
-    pthread_join(server->thread, NULL);
+    pthread_join(server->thread, nullptr);
     close(server->fd);
     return 0;
 }
@@ -207,7 +207,7 @@ static void each_answer_has_its_code(void **state)
         char url[80];
         struct fc_error fault;
         unsigned status;
-        struct fc_buf out = {0};
+        struct fc_buf out = {};
         fc_buf_append(&out, "before", 6);
         snprintf(url, sizeof url, "http://127.0.0.1:%u%s", server->port, rows[i].path);
         enum fc_err err = fc_fetch_get(fetch, url, &out, &status, &fault);
@@ -228,7 +228,7 @@ static void what_is_handed_in_goes_with_its_type(void **state)
 {
     struct server *server = *state;
     struct fc_fetch *fetch = fetcher(5000, false);
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     char url[80];
     struct fc_error fault;
     unsigned status;
@@ -267,7 +267,7 @@ static void a_credential_stays_with_its_host(void **state)
     struct server *server = *state;
     struct fc_fetch *fetch = fetcher(5000, false);
     struct fc_fetch_head head;
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     char url[80];
     struct fc_error fault;
     unsigned status;
@@ -297,13 +297,13 @@ static void heads_say_more(void **state)
     struct server *server = *state;
     struct fc_fetch *fetch = fetcher(5000, false);
     struct fc_fetch_head head, known = {.etag = "\"a\"", .modified = "yesterday"};
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     char url[80], next[100];
     struct fc_error fault;
     unsigned status;
     snprintf(url, sizeof url, "http://127.0.0.1:%u/head", server->port);
     snprintf(next, sizeof next, "%s?page=2", url);
-    assert_int_equal(fc_fetch_ask(fetch, &(struct fc_fetch_request){.url = url, .known = NULL},
+    assert_int_equal(fc_fetch_ask(fetch, &(struct fc_fetch_request){.url = url, .known = nullptr},
                                   &out, &head, &status, &fault),
                      FC_OK);
     assert_string_equal(head.url, url);
@@ -335,25 +335,25 @@ static bool ends_conditional(const struct server *server, const char *path, cons
 {
     struct fc_fetch *fetch = fetcher(5000, false);
     struct fc_fetch_head head, known = {.etag = "\"a\""};
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     char url[80];
     unsigned status;
     (void)snprintf(url, sizeof url, "http://127.0.0.1:%u%s", server->port, path);
     (void)snprintf(known.url, sizeof known.url, "http://127.0.0.1:%u%s", server->port, known_path);
     const struct fc_fetch_request request = {
         .url = url, .known = &known, .type = type, .body = fc_span_str("")};
-    assert_int_equal(fc_fetch_ask(fetch, &request, &out, &head, &status, NULL), FC_OK);
+    assert_int_equal(fc_fetch_ask(fetch, &request, &out, &head, &status, nullptr), FC_OK);
     fc_buf_finish(&out);
     fc_fetch_destroy(fetch);
-    return strstr(server->request, "\r\nIf-") != NULL;
+    return strstr(server->request, "\r\nIf-") != nullptr;
 }
 
 static void validators_go_only_to_a_get_of_their_resource(void **state)
 {
-    assert_true(ends_conditional(*state, "/redirect/2", "/redirect/0", NULL));
-    assert_true(ends_conditional(*state, "/head#one", "/head#two", NULL));
-    assert_false(ends_conditional(*state, "/redirect/2", "/redirect/2", NULL));
-    assert_false(ends_conditional(*state, "/head?page=2", "/head", NULL));
+    assert_true(ends_conditional(*state, "/redirect/2", "/redirect/0", nullptr));
+    assert_true(ends_conditional(*state, "/head#one", "/head#two", nullptr));
+    assert_false(ends_conditional(*state, "/redirect/2", "/redirect/2", nullptr));
+    assert_false(ends_conditional(*state, "/head?page=2", "/head", nullptr));
     assert_false(ends_conditional(*state, "/head", "/head", "text/x-test"));
 }
 
@@ -362,15 +362,15 @@ static void a_long_retry_after_is_kept(void **state)
     const struct server *server = *state;
     static const uint64_t seconds[] = {43200, UINT32_MAX, 43200, 0, 0};
     struct fc_fetch *fetch = fetcher(5000, false);
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     for (size_t i = 0; i < sizeof seconds / sizeof seconds[0]; i++) {
         struct fc_fetch_head head;
         char url[80];
         unsigned status;
         (void)snprintf(url, sizeof url, "http://127.0.0.1:%u/busy/%zu", server->port, i);
-        assert_int_equal(
-            fc_fetch_ask(fetch, &(struct fc_fetch_request){.url = url}, &out, &head, &status, NULL),
-            FC_OK);
+        assert_int_equal(fc_fetch_ask(fetch, &(struct fc_fetch_request){.url = url}, &out, &head,
+                                      &status, nullptr),
+                         FC_OK);
         assert_int_equal(head.retry_ms, seconds[i] * 1000);
     }
     fc_buf_finish(&out);
@@ -385,12 +385,12 @@ static void a_wrong_encoding_is_read_and_a_cut_response_is_not(void **state)
     static const uint8_t zeros[500];
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         struct fc_fetch *fetch = fetcher(60000, false);
-        struct fc_buf out = {0};
+        struct fc_buf out = {};
         char url[80];
         unsigned status;
         fc_buf_append(&out, "before", 6);
         (void)snprintf(url, sizeof url, "http://127.0.0.1:%u/encoding/%s", server->port, kinds[i]);
-        const enum fc_err err = fc_fetch_get(fetch, url, &out, &status, NULL);
+        const enum fc_err err = fc_fetch_get(fetch, url, &out, &status, nullptr);
         assert_int_equal(err, strcmp(kinds[i], "cut") == 0 ? FC_E_IO : FC_OK);
         if (err == FC_OK) {
             assert_int_equal(out.len, 6 + sizeof zeros);
@@ -426,15 +426,15 @@ static void an_answer_goes_into_a_file(void **state)
     struct fc_fetch_request request = {.url = url, .file = file};
     assert_non_null(file);
     assert_non_null(full);
-    assert_int_equal(setvbuf(full, NULL, _IONBF, 0), 0);
+    assert_int_equal(setvbuf(full, nullptr, _IONBF, 0), 0);
     snprintf(url, sizeof url, "http://127.0.0.1:%u/size/900", server->port);
-    assert_int_equal(fc_fetch_ask(fetch, &request, NULL, &head, &status, &fault), FC_OK);
+    assert_int_equal(fc_fetch_ask(fetch, &request, nullptr, &head, &status, &fault), FC_OK);
     assert_int_equal(ftell(file), 900);
     request.bytes_max = 899;
-    assert_int_equal(fc_fetch_ask(fetch, &request, NULL, &head, &status, &fault), FC_E_BOUND);
+    assert_int_equal(fc_fetch_ask(fetch, &request, nullptr, &head, &status, &fault), FC_E_BOUND);
     assert_string_equal(fault.text, "the response is larger than 899 bytes");
     request = (struct fc_fetch_request){.url = url, .file = full};
-    assert_int_equal(fc_fetch_ask(fetch, &request, NULL, &head, &status, &fault), FC_E_FULL);
+    assert_int_equal(fc_fetch_ask(fetch, &request, nullptr, &head, &status, &fault), FC_E_FULL);
     assert_string_equal(fault.text, "cannot write the response to disk: No space left on device");
     (void)fclose(file);
     (void)fclose(full);
@@ -446,7 +446,7 @@ static void what_is_no_address_is_not_asked(void **state)
     (void)state;
     static const char *const urls[] = {"", "http://", "file:///etc/hostname", "http://a b/"};
     struct fc_fetch *fetch = fetcher(5000, false);
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     for (size_t i = 0; i < sizeof urls / sizeof urls[0]; i++) {
         struct fc_error fault;
         unsigned status;
@@ -455,7 +455,7 @@ static void what_is_no_address_is_not_asked(void **state)
     }
     assert_int_equal(out.len, 0);
     fc_fetch_destroy(fetch);
-    fc_fetch_destroy(NULL);
+    fc_fetch_destroy(nullptr);
 }
 
 /* The server of this machine is there, but is not for strangers to have asked. */
@@ -463,7 +463,7 @@ static void private_addresses_are_denied(void **state)
 {
     struct server *server = *state;
     struct fc_fetch *fetch = fetcher(5000, true);
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     char url[80];
     struct fc_error fault;
     unsigned status;
@@ -478,7 +478,7 @@ static void a_trickle_is_abandoned(void **state)
     struct server *server = *state;
     const struct fc_fetch_setup wanted = {.stall_ms = 200, .bytes_max = BYTES_MAX, .accept = "*/*"};
     struct fc_fetch *fetch;
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     char url[80];
     struct fc_error fault;
     unsigned status;
@@ -500,7 +500,7 @@ static void waiting_has_an_end(void **state)
     assert_int_equal(listen(silent, 1), 0);
     assert_int_equal(getsockname(silent, (struct sockaddr *)&at, &len), 0);
     struct fc_fetch *fetch = fetcher(50, false);
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     char url[80];
     struct fc_error fault;
     unsigned status;
@@ -518,12 +518,12 @@ static enum fc_err get_confined(const struct server *server, struct fc_confineme
     char url[80];
     struct fc_error fault;
     unsigned status;
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     struct fc_fetch *fetch = fetcher(60000, false);
     snprintf(url, sizeof url, "http://127.0.0.1:%u%s", server->port, path);
     fc_confinement_set(&limits);
     enum fc_err err = fc_fetch_get(fetch, url, &out, &status, &fault);
-    fc_confinement_set(NULL);
+    fc_confinement_set(nullptr);
     assert_true(err != FC_E_BOUND || strstr(fault.text, "added in the browser is limited"));
     fc_fetch_destroy(fetch);
     fc_buf_finish(&out);
@@ -534,7 +534,7 @@ static void a_confinement_limits_addresses_bytes_requests_and_time(void **state)
 {
     struct server *server = *state;
     char network[] = "127.0.0.1/32", *networks[] = {network}, path[40];
-    const struct fc_confinement none = {NULL, 0, 500, 3, 600000},
+    const struct fc_confinement none = {nullptr, 0, 500, 3, 600000},
                                 one = {networks, 1, 500, 3, 600000};
     assert_int_equal(get_confined(server, none, "/size/1"), FC_E_DENIED);
     assert_int_equal(atomic_load(&server->asked), 0);
@@ -555,7 +555,7 @@ static void a_confinement_limits_addresses_bytes_requests_and_time(void **state)
     assert_int_equal(getsockname(second, (struct sockaddr *)&at, &len), 0);
     snprintf(path, sizeof path, "/second/%u", ntohs(at.sin_port));
     assert_int_equal(get_confined(server, one, path), FC_E_DENIED);
-    assert_int_equal(accept(second, NULL, NULL), -1);
+    assert_int_equal(accept(second, nullptr, nullptr), -1);
     close(second);
 }
 
@@ -580,5 +580,5 @@ int main(void)
                                         teardown),
         cmocka_unit_test(a_credential_follows_only_the_upgrade_to_https),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -14,8 +14,8 @@
 static bool has(const char *text, const char *address)
 {
     struct fc_ip_network network;
-    uint8_t bytes[16] = {0};
-    bool six = strchr(address, ':') != NULL;
+    uint8_t bytes[16] = {};
+    bool six = strchr(address, ':') != nullptr;
     assert_true(fc_network_read(text, &network));
     assert_int_equal(inet_pton(six ? AF_INET6 : AF_INET, address, bytes), 1);
     return fc_network_has(&network, bytes, six);
@@ -60,5 +60,5 @@ int main(void)
         cmocka_unit_test(addresses_are_in_their_networks),
         cmocka_unit_test(what_is_none_is_refused),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -50,5 +50,5 @@ int main(void)
         cmocka_unit_test(no_proxy_matches_domains_and_networks),
         cmocka_unit_test(the_configuration_overrides_the_environment),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

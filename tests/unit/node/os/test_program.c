@@ -16,7 +16,7 @@ static void words_reach_the_program_unexpanded(void **state)
 {
     static const char line[] = " printf  [%s] $HOME;ls 'a \"b' c\"d e\"f '' `id` * ";
     static const char words[] = "[$HOME;ls][a \"b][cd ef][][`id`][*]";
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     struct fc_error fault;
     (void)state;
     assert_int_equal(fc_program_run(line, LONG_MS, BYTES, &out, &fault), FC_OK);
@@ -42,7 +42,7 @@ static void failures_are_named(void **state)
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct fc_buf out = {0};
+        struct fc_buf out = {};
         struct fc_error fault;
         assert_int_equal(fc_program_run(cases[i].line, cases[i].timeout_ms, BYTES, &out, &fault),
                          cases[i].err);
@@ -53,8 +53,8 @@ static void failures_are_named(void **state)
 
 static void quoted_words_come_back_unchanged(void **state)
 {
-    static const char *const words[] = {"printf", "[%s]", "a b", "it's \"so\"", "", "'", NULL};
-    struct fc_buf line = {0}, out = {0};
+    static const char *const words[] = {"printf", "[%s]", "a b", "it's \"so\"", "", "'", nullptr};
+    struct fc_buf line = {}, out = {};
     struct fc_error fault;
     (void)state;
     for (size_t i = 0; words[i]; i++)
@@ -73,7 +73,7 @@ static void input_and_output_are_streams_or_files(void **state)
     const struct fc_span input = fc_span("a\0b\n", 4);
     (void)state;
     for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
-        struct fc_buf out = {0};
+        struct fc_buf out = {};
         struct fc_error fault;
         assert_int_equal(fc_program_run_interactive(lines[i], input, LONG_MS, BYTES, &out, &fault),
                          FC_OK);
@@ -90,5 +90,5 @@ int main(void)
         cmocka_unit_test(quoted_words_come_back_unchanged),
         cmocka_unit_test(input_and_output_are_streams_or_files),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -60,7 +60,7 @@ static void frames_come_as_they_went(void **state)
     (void)state;
     static const char *const texts[] = {"", "x", "a longer one"};
     int ends[2];
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     assert_int_equal(socketpair(AF_UNIX, SOCK_STREAM, 0, ends), 0);
     for (size_t i = 0; i < 3; i++)
         assert_int_equal(fc_socket_send(ends[0], fc_span_str(texts[i])), FC_OK);
@@ -80,7 +80,7 @@ static void frames_come_as_they_went(void **state)
 static void many_frames_at_once(void **state)
 {
     enum { FRAMES = 100, LONG = 80 * 1024 };
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     struct fc_span frame;
     char *text = calloc(LONG, 1);
     int ends[2];
@@ -117,7 +117,7 @@ static void a_frame_that_is_cut_off(void **state)
     static const char frame[] = "\0\0\0\3abc";
     for (size_t len = 0; len < 7; len++) {
         int ends[2];
-        struct fc_buf out = {0};
+        struct fc_buf out = {};
         assert_int_equal(socketpair(AF_UNIX, SOCK_STREAM, 0, ends), 0);
         assert_int_equal(write(ends[0], frame, len), len);
         close(ends[0]);
@@ -138,5 +138,5 @@ int main(void)
         cmocka_unit_test(many_frames_at_once),
         cmocka_unit_test(a_frame_that_is_cut_off),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -11,7 +11,7 @@
 
 static void expect_put(const char *text, size_t len, unsigned columns, bool pad, const char *wanted)
 {
-    char *out = NULL;
+    char *out = nullptr;
     size_t size = 0;
     FILE *memory = open_memstream(&out, &size);
     fc_terminal_put(memory, fc_span(text, len), columns, pad);
@@ -44,5 +44,5 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(texts_from_strangers),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -95,5 +95,5 @@ int main(void)
         cmocka_unit_test(ticks_are_round),
         cmocka_unit_test(values_share_one_unit),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -35,7 +35,7 @@ static void put_site(struct fc_buf *out, const char *before, const struct fc_sit
 
 static void assert_read(const struct fc_topology *topology, const struct example *example)
 {
-    struct fc_buf read = {0}, notes = {0};
+    struct fc_buf read = {}, notes = {};
     char number[32];
     fc_buf_text(&read, topology->format);
     fc_buf_text(&read, ":");
@@ -63,10 +63,11 @@ static void assert_read(const struct fc_topology *topology, const struct example
 
 static void assert_graphml_keeps(const struct fc_topology *topology)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     struct fc_topology again;
-    assert_int_equal(fc_graphml_write(topology, &text, NULL), FC_OK);
-    assert_int_equal(fc_import_bytes(fc_buf_span(&text), "copy", NULL, 0, &again, NULL), FC_OK);
+    assert_int_equal(fc_graphml_write(topology, &text, nullptr), FC_OK);
+    assert_int_equal(fc_import_bytes(fc_buf_span(&text), "copy", nullptr, 0, &again, nullptr),
+                     FC_OK);
     struct fc_hash before = fc_topology_digest(topology), after = fc_topology_digest(&again);
     assert_true(fc_hash_eq(&before, &after));
     assert_int_equal(again.note_count, topology->note_count);
@@ -97,7 +98,7 @@ static void check_bytes(const struct example *example, struct fc_span bytes)
 static void check(const struct example *examples, size_t count)
 {
     for (const struct example *example = examples; example < examples + count; example++) {
-        struct fc_buf wide = {0};
+        struct fc_buf wide = {};
         struct fc_topology topology;
         bool ascii = true;
         check_bytes(example, fc_span_str(example->text));
@@ -107,7 +108,7 @@ static void check(const struct example *examples, size_t count)
             fc_buf_append(&wide, "\r\0", *at == '\n' ? 2 : 0);
             fc_buf_append(&wide, (char[]){*at, 0}, 2);
             if (fc_import_bytes(fc_span(example->text, (size_t)(at - example->text)), "cut",
-                                &example->options, 0, &topology, NULL) == FC_OK)
+                                &example->options, 0, &topology, nullptr) == FC_OK)
                 fc_topology_finish(&topology);
         }
         if (ascii && example->notes)
@@ -278,17 +279,18 @@ static void published_files_are_read(void **state)
 {
     (void)state;
     struct fc_topology gml, graphml, matrix;
-    assert_int_equal(fc_import_file(data_path("topologies/Geant2012.gml"), NULL, 0, &gml, NULL),
-                     FC_OK);
     assert_int_equal(
-        fc_import_file(data_path("topologies/Geant2012.graphml"), NULL, 0, &graphml, NULL), FC_OK);
+        fc_import_file(data_path("topologies/Geant2012.gml"), nullptr, 0, &gml, nullptr), FC_OK);
+    assert_int_equal(
+        fc_import_file(data_path("topologies/Geant2012.graphml"), nullptr, 0, &graphml, nullptr),
+        FC_OK);
     struct fc_hash one = fc_topology_digest(&gml), other = fc_topology_digest(&graphml);
     assert_true(fc_hash_eq(&one, &other));
     assert_int_equal(gml.node_count, 40);
     assert_int_equal(gml.edge_count, 61);
-    assert_int_equal(
-        fc_import_file(data_path("topologies/azure-europe-rtt-ms.csv"), NULL, 0, &matrix, NULL),
-        FC_OK);
+    assert_int_equal(fc_import_file(data_path("topologies/azure-europe-rtt-ms.csv"), nullptr, 0,
+                                    &matrix, nullptr),
+                     FC_OK);
     assert_int_equal(fc_topology_latency_us(&matrix, topology_find(&matrix, "UK South"),
                                             topology_find(&matrix, "UK West")),
                      3750); /* round trips of 7 and 8 ms */
@@ -308,5 +310,5 @@ int main(void)
         cmocka_unit_test(graphs_with_attributes_are_read),
         cmocka_unit_test(published_files_are_read),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

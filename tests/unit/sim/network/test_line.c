@@ -69,8 +69,8 @@ static void end(struct scene *scene)
     fc_network_destroy(scene->network);
 }
 
-static const struct fc_network_config plain = {0};
-static const struct fc_network_access unlimited = {0};
+static const struct fc_network_config plain = {};
+static const struct fc_network_access unlimited = {};
 
 static void the_slower_of_uplink_and_downlink_decides(void **state)
 {
@@ -215,5 +215,5 @@ int main(void)
         cmocka_unit_test(each_link_draws_its_bandwidth_from_the_range),
         cmocka_unit_test(a_node_that_only_dials_out_cannot_be_dialled),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

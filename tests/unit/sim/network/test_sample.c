@@ -55,7 +55,7 @@ static void jitter_follows_its_distribution(void **state)
     for (enum fc_jitter_kind kind = FC_JITTER_UNIFORM; kind <= FC_JITTER_PARETO; kind++) {
         const struct fc_jitter jitter = {JITTER_US, kind, 0};
         struct fc_rng rng = seeded();
-        double below[POINTS] = {0};
+        double below[POINTS] = {};
         for (int i = 0; i < DRAWS; i++) {
             double x = ((double)fc_jitter_add(&jitter, &rng, LATENCY_US) - LATENCY_US) / JITTER_US;
             for (int j = 0; j < POINTS; j++)
@@ -111,5 +111,5 @@ int main(void)
         cmocka_unit_test(weibull_variates_have_mean_one),
         cmocka_unit_test(variates_are_the_same_on_every_machine),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -42,7 +42,7 @@ static void nodes_are_assigned_by_size_and_role(void **state)
     struct fc_scenario scenario;
     struct fc_classes classes;
     struct fc_error error;
-    uint32_t sizes[5] = {0};
+    uint32_t sizes[5] = {};
     uint64_t low = UINT64_MAX, high = 0;
     parse("federation: {nodes: 100, feeds: 8}\n"
           "links: {access: 50 Mbit/s .. 150 Mbit/s}\n"
@@ -99,7 +99,7 @@ static void mistakes_are_named(void **state)
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_scenario scenario;
-        struct fc_error wrong = {0};
+        struct fc_error wrong = {};
         assert_int_not_equal(fc_scenario_parse("test", fc_span_str(cases[i][0]), &scenario, &wrong),
                              FC_OK);
         if (!strstr(wrong.text, cases[i][1]))
@@ -127,7 +127,7 @@ static void light_nodes_receive_gigabytes_in_closed_form_time(void **state)
 {
     (void)state;
     struct fc_summary summary, again;
-    struct fc_buf json = {0};
+    struct fc_buf json = {};
     play("federation: {nodes: 3, kind: light, view: all, spread: flood}\n"
          "topology: {latency: 10 ms}\n"
          "classes:\n"
@@ -217,5 +217,5 @@ int main(void)
         cmocka_unit_test(faults_and_protocols_follow_the_class),
         cmocka_unit_test(one_class_for_all_changes_nothing),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

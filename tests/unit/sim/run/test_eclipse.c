@@ -132,7 +132,7 @@ static void each_newcomer_has_a_row(void **state)
     char *dir = tempdir_create(), *path = tempdir_path(dir, "bootstrap.csv"), text[256] = "";
     out_dir = dir;
     attack("nodes: 6", "what: eclipse, nodes: [4]", "peers: 1, honest: 0", 1);
-    out_dir = NULL;
+    out_dir = nullptr;
     FILE *file = fopen(path, "r");
     assert_non_null(file);
     assert_true(fread(text, 1, sizeof text - 1, file) > 0);
@@ -263,5 +263,5 @@ int main(void)
         cmocka_unit_test(colluders_take_over_the_links_of_a_newcomer),
         cmocka_unit_test(settings_that_cannot_work_are_refused),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

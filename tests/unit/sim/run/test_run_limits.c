@@ -84,7 +84,7 @@ static void warnings_are_merged_by_code_and_survive_json(void **state)
 {
     (void)state;
     struct fc_summary summary, parsed;
-    struct fc_buf json = {0};
+    struct fc_buf json = {};
     fc_summary_init(&summary);
     fc_warn(&summary.warnings, "never", 0, "no");
     fc_warn(&summary.warnings, "twice", 1, "first \"%s\"", "text");
@@ -112,5 +112,5 @@ int main(void)
         cmocka_unit_test(latencies_of_hours_are_exact),
         cmocka_unit_test(warnings_are_merged_by_code_and_survive_json),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -165,8 +165,8 @@ static void check_notices_nodes_that_ignore_their_gates(void **state)
         (void)snprintf(text, sizeof text, "%u", seed);
         assert_int_equal(fc_check_scenario(text, &scenario, &error), FC_OK);
         const struct fc_summary summary = play_scenario(&scenario, IGNORED);
-        has_future_date |= strstr(summary.failure, "s ahead") != NULL;
-        has_fork |= strstr(summary.failure, "after a rollback") != NULL;
+        has_future_date |= strstr(summary.failure, "s ahead") != nullptr;
+        has_fork |= strstr(summary.failure, "after a rollback") != nullptr;
     }
     assert_true(has_future_date);
     assert_true(has_fork);
@@ -198,5 +198,5 @@ int main(void)
         cmocka_unit_test(check_notices_nodes_that_ignore_their_gates),
         cmocka_unit_test(a_fast_calendar_is_refused),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -35,7 +35,7 @@ static void what_fits_ends_with_a_letter(void **state)
 static void quotes_are_escaped(void **state)
 {
     (void)state;
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     fc_buf_quoted(&out, "a \"b\" \\ c");
     assert_true(fc_span_eq(fc_buf_span(&out), fc_span_str("\"a \\\"b\\\" \\\\ c\"")));
     fc_buf_finish(&out);
@@ -47,5 +47,5 @@ int main(void)
         cmocka_unit_test(what_fits_ends_with_a_letter),
         cmocka_unit_test(quotes_are_escaped),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -94,7 +94,7 @@ static void routes_are_shortest_whatever_the_memory(void **state)
         "ring nodes=60", "torus nodes=60", "barabasi-albert nodes=60 latency=1ms..90ms",
         "barabasi-albert nodes=60 edges-per-node=2", "watts-strogatz nodes=60 latency=map"};
     uint32_t sites[] = {3, 17}, edges[] = {0, 1, 2, 9, 30, 31, 44};
-    const struct fc_outage none = {0}, outage = {sites, 2, edges, 7};
+    const struct fc_outage none = {}, outage = {sites, 2, edges, 7};
     (void)state;
     for (size_t i = 0; i < sizeof graphs / sizeof graphs[0]; i++) {
         struct fc_topology topology;
@@ -156,5 +156,5 @@ int main(void)
         cmocka_unit_test(a_site_is_back_when_its_last_outage_ends),
         cmocka_unit_test(a_large_graph_has_routes),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -18,8 +18,8 @@ struct reports {
 static void count_report(void *ctx, const struct fc_entry_id *id)
 {
     struct reports *reports = ctx;
-    reports->vague += id == NULL;
-    reports->documents += id != NULL;
+    reports->vague += id == nullptr;
+    reports->documents += id != nullptr;
     if (id)
         reports->last = *id;
 }
@@ -32,12 +32,12 @@ static struct fc_entry_id id_of(const struct fc_test_case *test, const char *key
 static void fill(struct fc_test_case *test)
 {
     static char keys[ENTRIES][KEY_BYTES];
-    struct fc_test_batch batch = {0};
+    struct fc_test_batch batch = {};
     for (unsigned i = 0; i < ENTRIES; i++) {
         (void)snprintf(keys[i], KEY_BYTES, "urn:%u", i);
         fc_test_batch_put(&batch, keys[i], document);
     }
-    assert_ok(fc_test_publish(&test->a, &test->acme, &batch, NULL));
+    assert_ok(fc_test_publish(&test->a, &test->acme, &batch, nullptr));
     assert_ok(fc_test_pass_delta(&test->a, &test->b, &test->acme.id, true));
     fc_test_batch_finish(&batch);
 }
@@ -49,7 +49,7 @@ static void flip(struct fc_test_case *test, enum fc_table table, const char *key
     const struct fc_entry_id id = id_of(test, key);
     const struct fc_entry_key row =
         fc_entry_key(fc_test_feed(&test->b, &test->acme.id).generation, &id.key_hash);
-    struct fc_buf copy = {0};
+    struct fc_buf copy = {};
     struct fc_span value;
     assert_ok(fc_replica_begin(replica));
     assert_ok(fc_kv_get(replica->txn, table, fc_span(row.b, sizeof row.b), &value));
@@ -63,15 +63,15 @@ static void flip(struct fc_test_case *test, enum fc_table table, const char *key
 /* Checks all of node b, and returns the number of steps. */
 static unsigned check_slowly(struct fc_test_case *test, struct reports *reports)
 {
-    struct fc_entry_id position = {0};
+    struct fc_entry_id position = {};
     uint64_t bytes = 0;
     unsigned steps = 0;
     enum fc_err err;
-    *reports = (struct reports){0};
+    *reports = (struct reports){};
     fc_damage_listen(test->b.replica, (struct fc_damage_listener){count_report, reports});
     while ((err = fc_slow_check_step(test->b.replica, &position, &bytes)) == FC_OK)
         steps++;
-    fc_damage_listen(test->b.replica, (struct fc_damage_listener){0});
+    fc_damage_listen(test->b.replica, (struct fc_damage_listener){});
     assert_int_equal(err, FC_E_MISSING);
     assert_true(bytes > 0);
     return steps;
@@ -138,7 +138,7 @@ static void a_damaged_document_is_not_served(void **state)
 {
     struct fc_test_case *test = *state;
     const struct fc_entry_id id = id_of(test, "urn:7");
-    struct fc_buf hold = {0};
+    struct fc_buf hold = {};
     struct fc_content content;
     fill(test);
     flip(test, FC_TABLE_CONTENT, "urn:7");
@@ -151,7 +151,7 @@ static void a_damaged_document_is_not_served(void **state)
 static void only_a_matching_copy_heals(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_buf hold = {0};
+    struct fc_buf hold = {};
     const struct fc_content copy = damage_one(test, &hold);
     struct fc_content forged = copy;
     forged.salt[0] ^= 1;
@@ -169,7 +169,7 @@ static void only_a_matching_copy_heals(void **state)
 static void a_copy_whose_transaction_was_aborted_is_fetched_again(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_buf hold = {0};
+    struct fc_buf hold = {};
     const struct fc_content copy = damage_one(test, &hold);
     assert_ok(fc_replica_begin(test->b.replica));
     assert_ok(fc_replica_put_content(test->b.replica, &test->acme.id, &copy));
@@ -193,13 +193,13 @@ static void expect_copy_refused(struct fc_test_case *test, const struct fc_conte
 static void healing_does_not_undo_a_deletion(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_test_batch batch = {0};
-    struct fc_buf hold = {0};
+    struct fc_test_batch batch = {};
+    struct fc_buf hold = {};
     const struct fc_content copy = damage_one(test, &hold);
     fc_test_batch_delete(&batch, "urn:7");
-    assert_ok(fc_test_publish(&test->a, &test->acme, &batch, NULL));
+    assert_ok(fc_test_publish(&test->a, &test->acme, &batch, nullptr));
     assert_ok(fc_test_pass_delta(&test->a, &test->b, &test->acme.id, true));
-    expect_copy_refused(test, &copy, NULL);
+    expect_copy_refused(test, &copy, nullptr);
     fc_test_batch_finish(&batch);
     fc_buf_finish(&hold);
 }
@@ -207,7 +207,7 @@ static void healing_does_not_undo_a_deletion(void **state)
 static void healing_does_not_undo_a_replacement(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_buf hold = {0};
+    struct fc_buf hold = {};
     const struct fc_content copy = damage_one(test, &hold);
     fc_test_publish_one(&test->a, &test->acme, "urn:7", "{}");
     assert_ok(fc_test_pass_delta(&test->a, &test->b, &test->acme.id, true));
@@ -218,25 +218,25 @@ static void healing_does_not_undo_a_replacement(void **state)
 static void healing_does_not_undo_a_local_takedown(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_buf hold = {0};
+    struct fc_buf hold = {};
     const struct fc_content copy = damage_one(test, &hold);
     assert_ok(fc_replica_begin(test->b.replica));
     assert_ok(fc_replica_takedown_local(test->b.replica, &test->acme.id, &copy.key_hash,
                                         fc_span_str("court order"), true));
     assert_ok(fc_replica_commit(test->b.replica));
-    expect_copy_refused(test, &copy, NULL);
+    expect_copy_refused(test, &copy, nullptr);
     fc_buf_finish(&hold);
 }
 
 static void healing_does_not_undo_the_governors_takedown(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_buf hold = {0}, record = {0};
+    struct fc_buf hold = {}, record = {};
     const struct fc_content copy = damage_one(test, &hold);
     const struct fc_hash commitment = fc_commitment(copy.salt, fc_span_str(document));
     fc_test_takedown(&test->acme, &test->fed, &copy.key_hash, &commitment, &record);
     assert_ok(fc_test_add(&test->b, &record));
-    expect_copy_refused(test, &copy, NULL);
+    expect_copy_refused(test, &copy, nullptr);
     fc_buf_finish(&record);
     fc_buf_finish(&hold);
 }
@@ -256,5 +256,5 @@ int main(void)
         TEST(healing_does_not_undo_a_local_takedown),
         TEST(healing_does_not_undo_the_governors_takedown),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

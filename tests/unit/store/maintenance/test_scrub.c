@@ -98,7 +98,7 @@ static int teardown(void **state)
  * some contents are too large for a page. */
 static char *make_content(struct world *world, unsigned marker)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     char word[16], front[400];
     snprintf(word, sizeof word, "zqzqj%c%c%ck", 'a' + marker / 676 % 26, 'a' + marker / 26 % 26,
              'a' + marker % 26);
@@ -123,8 +123,8 @@ static void name_key(unsigned number, char key[40])
 /* Puts or deletes `count` keys in a row, in one delta. */
 static void change(struct world *world, unsigned first, unsigned count, bool deletes)
 {
-    struct fc_test_batch batch = {0};
-    char keys[KEYS][40], *contents[KEYS] = {0};
+    struct fc_test_batch batch = {};
+    char keys[KEYS][40], *contents[KEYS] = {};
     for (unsigned i = first; i < first + count && i < KEYS; i++) {
         name_key(i, keys[i]);
         if (world->withheld[i] || (deletes && !world->marker[i]))
@@ -139,7 +139,7 @@ static void change(struct world *world, unsigned first, unsigned count, bool del
         }
     }
     if (batch.op_count > 0)
-        ok(fc_test_publish(&world->node, &world->party, &batch, NULL));
+        ok(fc_test_publish(&world->node, &world->party, &batch, nullptr));
     fc_test_batch_finish(&batch);
     for (unsigned i = 0; i < KEYS; i++)
         free(contents[i]);
@@ -202,7 +202,7 @@ static void find_in_frame(const uint8_t *at, size_t left)
     size_t plain_bytes = at[4] >> 6 ? 256u + size[0] + 256u * size[1] : size[0];
     size_t len = (size_t)(block - at) + 3 + (at[4] & 4) +
                  ((block[0] | (size_t)block[1] << 8 | (size_t)block[2] << 16) >> 3);
-    struct fc_buf plain = {0};
+    struct fc_buf plain = {};
     struct fc_span frame = fc_span(at - 1, len + 1); /* with the format byte before it */
     if (len <= left && fc_content_unpack(found.codec, frame, plain_bytes, &plain) == FC_OK)
         find_markers(fc_buf_span(&plain), found.packed);
@@ -386,7 +386,7 @@ static void test_a_pass_waits_for_a_long_reader_and_survives_a_cleared_table(voi
         ok(fc_scrub_step(scrub, WHOLE, true, &stage));
     assert_int_equal(stage, FC_SCRUB_WAITING);
     assert_true(traces(world) > 0);
-    ok(fc_replica_reindex(world->node.replica, NULL, NULL));
+    ok(fc_replica_reindex(world->node.replica, nullptr, nullptr));
     while (stage != FC_SCRUB_DONE)
         ok(fc_scrub_step(scrub, WHOLE, false, &stage));
     fc_scrub_destroy(scrub);
@@ -405,7 +405,7 @@ static void *look(void *arg)
 {
     struct looker *looker = arg;
     struct fc_hash key_hash = fc_key_hash(fc_span_str("https://acme.example/0"));
-    struct fc_buf content = {0};
+    struct fc_buf content = {};
     struct fc_replica *seen;
     uint64_t last = 0;
     for (; !looker->stop; looker->looks++) {
@@ -421,7 +421,7 @@ static void *look(void *arg)
         usleep(100);
     }
     fc_buf_finish(&content);
-    return NULL;
+    return nullptr;
 }
 
 static void test_readers_go_on_across_the_switch(void **state)
@@ -433,7 +433,7 @@ static void test_readers_go_on_across_the_switch(void **state)
     change(world, 0, 50, false);
     ok(fc_readers_create(world->node.replica, &readers));
     ok(fc_reader_open(readers, &looker.reader));
-    assert_int_equal(pthread_create(&thread, NULL, look, &looker), 0);
+    assert_int_equal(pthread_create(&thread, nullptr, look, &looker), 0);
     for (unsigned i = 1; i <= 8; i++) {
         change(world, i, 1, true);
         ok(fc_scrub_run(world->node.replica));
@@ -441,7 +441,7 @@ static void test_readers_go_on_across_the_switch(void **state)
             usleep(100);
     }
     looker.stop = true;
-    pthread_join(thread, NULL);
+    pthread_join(thread, nullptr);
     fc_reader_close(looker.reader);
     fc_readers_destroy(readers);
     assert_int_equal(looker.failures, 0);
@@ -456,7 +456,7 @@ static void publish_and_scrub(void *context, uint64_t next, int acks)
 {
     struct killed *killed = context;
     struct fc_replica *replica;
-    struct fc_scrub *scrub = NULL;
+    struct fc_scrub *scrub = nullptr;
     enum fc_scrub_state state;
     enum fc_err err = publisher_open(&killed->publisher, killed->dir, &replica);
     while (err == FC_OK && (err = publisher_publish(&killed->publisher, replica, next)) == FC_OK) {
@@ -466,7 +466,7 @@ static void publish_and_scrub(void *context, uint64_t next, int acks)
             err = fc_scrub_step(scrub, 4 * STEP_BYTES, false, &state);
         if (err == FC_OK && state == FC_SCRUB_DONE) {
             fc_scrub_destroy(scrub);
-            scrub = NULL;
+            scrub = nullptr;
         }
     }
 }
@@ -507,5 +507,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_readers_go_on_across_the_switch, setup, teardown),
         cmocka_unit_test_setup_teardown(test_a_kill_loses_nothing, tempdir_setup, tempdir_teardown),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -98,5 +98,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_a_failing_disk_loses_nothing, tempdir_setup,
                                         tempdir_teardown),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -6,14 +6,13 @@
 
 #include <cmocka.h>
 
-#include <stdalign.h>
 #include <string.h>
 
 #include "store/util/arena.h"
 
 static void parts_do_not_overlap(void **state)
 {
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     uint8_t *parts[500];
     (void)state;
     for (int round = 0; round < 3; round++) {
@@ -53,5 +52,5 @@ int main(void)
         cmocka_unit_test(parts_do_not_overlap),
         cmocka_unit_test(it_holds_no_more_than_it_may),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

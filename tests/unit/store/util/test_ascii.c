@@ -23,7 +23,7 @@ static void classes_match_the_c_locale(void **state)
         assert_int_equal(fc_ascii_upper(c), isupper(text[0]) != 0);
         assert_int_equal(fc_ascii_digit(c), isdigit(text[0]) != 0);
         assert_int_equal(fc_ascii_space(c), isspace(text[0]) && c != '\v' && c != '\f');
-        assert_true(fc_ascii_hex(c) == (isxdigit(text[0]) ? strtol(text, NULL, 16) : -1));
+        assert_true(fc_ascii_hex(c) == (isxdigit(text[0]) ? strtol(text, nullptr, 16) : -1));
     }
 }
 
@@ -31,10 +31,11 @@ static void comparisons_ignore_case(void **state)
 {
     (void)state;
     assert_true(fc_ascii_eq(fc_ascii_trim(fc_span_str(" \tGZip\t ")), "gzip"));
-    assert_true(fc_ascii_eq(fc_ascii_trim(fc_span(NULL, 0)), ""));
+    assert_true(fc_ascii_eq(fc_ascii_trim(fc_span(nullptr, 0)), ""));
     assert_true(fc_ascii_eq(fc_ascii_strip(fc_span_str("\r\n a b\t\n")), "a b"));
-    assert_true(fc_ascii_is_one_of(fc_span_str("GZip"), (const char *const[]){"br", "gzip", NULL}));
-    assert_false(fc_ascii_is_one_of(fc_span_str("gz"), (const char *const[]){"gzip", NULL}));
+    assert_true(
+        fc_ascii_is_one_of(fc_span_str("GZip"), (const char *const[]){"br", "gzip", nullptr}));
+    assert_false(fc_ascii_is_one_of(fc_span_str("gz"), (const char *const[]){"gzip", nullptr}));
     assert_true(fc_ascii_begins(fc_span_str("GZip"), "gz"));
     assert_false(fc_ascii_eq(fc_span_str("GZip"), "gz"));
     assert_false(fc_ascii_begins(fc_span("gzip", 1), "gz"));
@@ -69,7 +70,7 @@ static void sorting_drops_duplicates(void **state)
 {
     uint32_t items[] = {5, 3, 9, 3, 1, 3, 9};
     (void)state;
-    assert_int_equal(fc_sort_unique(NULL, 0, sizeof *items, fc_compare_u32), 0);
+    assert_int_equal(fc_sort_unique(nullptr, 0, sizeof *items, fc_compare_u32), 0);
     assert_int_equal(fc_sort_unique(items, 7, sizeof *items, fc_compare_u32), 4);
     assert_memory_equal(items, ((const uint32_t[]){1, 3, 5, 9}), 4 * sizeof *items);
 }
@@ -83,5 +84,5 @@ int main(void)
         cmocka_unit_test(a_uuid_has_five_groups_of_digits),
         cmocka_unit_test(sorting_drops_duplicates),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

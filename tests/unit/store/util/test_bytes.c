@@ -14,7 +14,7 @@
 static void room_for_nothing_is_room(void **state)
 {
     (void)state;
-    struct fc_buf buf = {0};
+    struct fc_buf buf = {};
     assert_non_null(fc_buf_extend(&buf, 0));
     assert_int_equal(buf.len, 0);
     assert_int_equal(fc_buf_check(&buf), FC_OK);
@@ -27,7 +27,7 @@ static void room_for_nothing_is_room(void **state)
 static void more_than_there_can_be_fails_and_stays_failed(void **state)
 {
     (void)state;
-    struct fc_buf buf = {0};
+    struct fc_buf buf = {};
     fc_buf_append(&buf, "abc", 3);
     assert_null(fc_buf_extend(&buf, SIZE_MAX - 3));
     assert_int_equal(fc_buf_check(&buf), FC_E_NOMEM);
@@ -56,7 +56,7 @@ static bool is(struct fc_span text, const char *expected)
 
 static void spans_are_cut_within_their_bounds(void **state)
 {
-    struct fc_span rest = fc_span("a,,bc,d", 5), none = fc_span(NULL, 0);
+    struct fc_span rest = fc_span("a,,bc,d", 5), none = fc_span(nullptr, 0);
     (void)state;
     assert_true(is(fc_span_from(rest, 3), "bc") && is(fc_span_from(rest, 6), ""));
     assert_true(is(fc_span_head(rest, 2), "a,") && is(fc_span_head(rest, 6), "a,,bc"));
@@ -68,7 +68,7 @@ static void spans_are_cut_within_their_bounds(void **state)
 
 static void spans_are_searched_within_their_bounds(void **state)
 {
-    static const char *const words[] = {"ab", "abc", NULL};
+    static const char *const words[] = {"ab", "abc", nullptr};
     const struct fc_span text = fc_span("abcd", 3);
     (void)state;
     assert_true(fc_span_contains(text, "bc") && !fc_span_contains(text, "cd"));
@@ -76,12 +76,12 @@ static void spans_are_searched_within_their_bounds(void **state)
     assert_false(fc_span_has_at(text, 4, ""));
     assert_true(fc_span_ends(text, "abc") && !fc_span_ends(text, "b") &&
                 !fc_span_ends(text, "zabc"));
-    assert_true(fc_span_is_made_of(text, "cba") && fc_span_is_made_of(fc_span(NULL, 0), "a"));
+    assert_true(fc_span_is_made_of(text, "cba") && fc_span_is_made_of(fc_span(nullptr, 0), "a"));
     assert_false(fc_span_is_made_of(text, "ab") || fc_span_is_made_of(fc_span("a", 2), "a"));
     assert_int_equal(fc_span_index(text, words), 1);
     assert_false(fc_span_is_one_of(fc_span("ab", 3), words));
     assert_true(fc_is_one_of("abc", words) && !fc_is_one_of("a", words) &&
-                !fc_is_one_of(NULL, words));
+                !fc_is_one_of(nullptr, words));
 }
 
 static void numbers_are_read_up_to_their_limit(void **state)
@@ -111,7 +111,7 @@ static void a_hash_is_read_from_exactly_its_digits(void **state)
 
 static void formatted_text_of_any_length_is_appended(void **state)
 {
-    struct fc_buf buf = {0};
+    struct fc_buf buf = {};
     (void)state;
     for (int width = 1; width < 600; width++) {
         size_t before = buf.len;
@@ -125,14 +125,14 @@ static void formatted_text_of_any_length_is_appended(void **state)
 static const char *escape(struct fc_span rest, size_t *len)
 {
     *len = 2;
-    return fc_span_has_at(rest, 0, "<<") ? "&" : NULL;
+    return fc_span_has_at(rest, 0, "<<") ? "&" : nullptr;
 }
 
 static void escaping_replaces_what_the_rule_says(void **state)
 {
-    struct fc_buf buf = {0};
+    struct fc_buf buf = {};
     (void)state;
-    fc_buf_escape(&buf, fc_span(NULL, 0), escape);
+    fc_buf_escape(&buf, fc_span(nullptr, 0), escape);
     fc_buf_escape(&buf, fc_span_str("<<a<b<<<"), escape);
     assert_true(is(fc_buf_span(&buf), "&a<b&<"));
     fc_buf_finish(&buf);
@@ -151,5 +151,5 @@ int main(void)
         cmocka_unit_test(formatted_text_of_any_length_is_appended),
         cmocka_unit_test(escaping_replaces_what_the_rule_says),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -34,7 +34,7 @@ static bool has(struct fc_cache *cache, uint32_t key)
     fc_cache_prefetch(cache, fc_span(&key, sizeof key));
     const struct value *value = fc_cache_find(cache, fc_span(&key, sizeof key));
     assert_true(!value || value->number == key);
-    return value != NULL;
+    return value != nullptr;
 }
 
 static void fill(struct fc_cache *cache, unsigned *alive)
@@ -48,7 +48,7 @@ static void an_entry_in_use_outlasts_newer_ones(void **state)
     struct fc_cache cache;
     unsigned alive = 0;
     (void)state;
-    fc_cache_init(&cache, &roomy, NULL);
+    fc_cache_init(&cache, &roomy, nullptr);
     assert_false(has(&cache, 0));
     for (uint32_t key = 0; key < 1000; key++) {
         add(&cache, key, OWNED, &alive);
@@ -70,7 +70,7 @@ static void a_full_set_loses_its_least_recently_used(void **state)
     struct fc_cache cache;
     unsigned alive = 0;
     (void)state;
-    fc_cache_init(&cache, &one_set, NULL);
+    fc_cache_init(&cache, &one_set, nullptr);
     for (uint32_t key = 0; key < 4; key++)
         add(&cache, key, 0, &alive);
     add(&cache, 2, 0, &alive);
@@ -115,5 +115,5 @@ int main(void)
         cmocka_unit_test(a_full_set_loses_its_least_recently_used),
         cmocka_unit_test(a_spent_budget_leaves_each_cache_its_floor),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

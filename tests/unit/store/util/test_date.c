@@ -99,5 +99,5 @@ int main(void)
         cmocka_unit_test(each_syntax_has_its_own_forms),
         cmocka_unit_test(times_outside_four_digit_years_are_formatted), cmocka_unit_test(dates),
         cmocka_unit_test(dates_with_times)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

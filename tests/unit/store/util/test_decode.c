@@ -43,7 +43,7 @@ static void what_does_not_belong_to_a_text_is_left_out(void **state)
         {BYTES("\xff\xfex\0y"), "x\xff"},                        /* cut within a character */
         {BYTES("\xff\xfex\0\x1a\0\0"), "x"},
     };
-    struct fc_buf hold = {0};
+    struct fc_buf hold = {};
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         struct fc_span text;
         /* of its own size, so that a byte too many is noticed where memory is watched */
@@ -64,7 +64,7 @@ static void gzip_is_unpacked_by_others(void **state)
     static const size_t sizes[] = {0, 1, 100000};
     for (size_t i = 0; i < sizeof sizes / sizeof sizes[0]; i++) {
         uint8_t *plain = malloc(sizes[i] + 1), *back = malloc(sizes[i] + 1);
-        struct fc_buf packed = {0};
+        struct fc_buf packed = {};
         assert_true(plain && back);
         for (size_t k = 0; k < sizes[i]; k++)
             plain[k] = (uint8_t)(k * k >> 7);
@@ -91,5 +91,5 @@ int main(void)
         cmocka_unit_test(what_does_not_belong_to_a_text_is_left_out),
         cmocka_unit_test(gzip_is_unpacked_by_others),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

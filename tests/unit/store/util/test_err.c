@@ -13,11 +13,11 @@ static void the_code_is_returned_with_or_without_details(void **state)
 {
     (void)state;
     struct fc_error error = {.line = 3, .column = 7};
-    assert_int_equal(fc_error_set(NULL, FC_E_IO, "unread"), FC_E_IO);
+    assert_int_equal(fc_error_set(nullptr, FC_E_IO, "unread"), FC_E_IO);
     assert_int_equal(fc_error_set(&error, FC_E_BOUND, "more than %d", 5), FC_E_BOUND);
     assert_string_equal(error.text, "more than 5");
     assert_true(error.line == 3 && error.column == 7);
-    fc_error_clear(NULL);
+    fc_error_clear(nullptr);
     fc_error_clear(&error);
     assert_true(error.line == 0 && error.column == 0 && error.text[0] == '\0');
 }
@@ -50,5 +50,5 @@ int main(void)
         cmocka_unit_test(the_code_is_returned_with_or_without_details),
         cmocka_unit_test(a_text_can_quote_the_previous_one),
         cmocka_unit_test(long_texts_are_cut_between_characters)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -33,8 +33,8 @@ static bool contains(const struct fc_hash_table *table, uint32_t value)
 
 static void table_agrees_with_an_array(void **state)
 {
-    struct fc_hash_table table = {0}, copy = {0};
-    bool present[VALUES] = {0};
+    struct fc_hash_table table = {}, copy = {};
+    bool present[VALUES] = {};
     uint32_t count = 0;
     (void)state;
     assert_false(contains(&table, 0));
@@ -65,11 +65,11 @@ static void table_agrees_with_an_array(void **state)
 
 static void map_finds_keys_of_any_length(void **state)
 {
-    struct fc_hash_map map = {0};
+    struct fc_hash_map map = {};
     char key[64];
     (void)state;
-    assert_null(fc_hash_map_get(&map, fc_span(NULL, 0)));
-    assert_int_equal(fc_hash_map_add(&map, fc_span(NULL, 0), NULL, 0), FC_OK);
+    assert_null(fc_hash_map_get(&map, fc_span(nullptr, 0)));
+    assert_int_equal(fc_hash_map_add(&map, fc_span(nullptr, 0), nullptr, 0), FC_OK);
     for (int pass = 0; pass < 2; pass++) {
         for (uint64_t i = 0; i < 5000; i++) {
             assert_true(snprintf(key, sizeof key, "%*u", (int)(i % 40), (unsigned)i) > 0);
@@ -88,7 +88,7 @@ static void map_finds_keys_of_any_length(void **state)
 
 static void quick_hash_depends_on_every_byte_length_and_seed(void **state)
 {
-    uint8_t bytes[50] = {0};
+    uint8_t bytes[50] = {};
     (void)state;
     for (size_t len = 1; len <= sizeof bytes; len++) {
         uint32_t hash = (uint32_t)fc_quick_hash(0, fc_span(bytes, len));
@@ -119,5 +119,5 @@ int main(void)
         cmocka_unit_test(quick_hash_depends_on_every_byte_length_and_seed),
         cmocka_unit_test(fnv_matches_the_published_vectors),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

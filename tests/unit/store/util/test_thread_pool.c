@@ -30,7 +30,7 @@ struct work {
 static void *equip(void *ctx)
 {
     struct work *work = ctx;
-    return atomic_fetch_add(&work->equipped, 1) < work->tools_max ? calloc(1, 1) : NULL;
+    return atomic_fetch_add(&work->equipped, 1) < work->tools_max ? calloc(1, 1) : nullptr;
 }
 
 static void put_away(void *ctx, void *tools)
@@ -127,7 +127,7 @@ static void without_memory_there_is_none(void **state)
     (void)state;
     assert_int_equal(fc_thread_pool_create(&plan, &crew), FC_E_NOMEM);
     assert_null(crew);
-    fc_thread_pool_destroy(NULL);
+    fc_thread_pool_destroy(nullptr);
 }
 
 int main(void)
@@ -137,5 +137,5 @@ int main(void)
         cmocka_unit_test(what_waits_has_a_bound),
         cmocka_unit_test(without_memory_there_is_none),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

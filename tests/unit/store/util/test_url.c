@@ -87,7 +87,7 @@ static void queries_are_read_and_changed(void **state)
     assert_true(fc_url_query_get(url, "bad", out));
     assert_string_equal(out, "%z");
     assert_false(fc_url_query_get(url, "pag", out));
-    fc_url_query_without(url, (const char *const[]){"page", "bad", NULL}, out);
+    fc_url_query_without(url, (const char *const[]){"page", "bad", nullptr}, out);
     assert_true(fc_url_query_add(out, "n", "1&2"));
     assert_string_equal(out, "https://a.example/?q=a+b%21&bare&n=1%262");
 }
@@ -97,5 +97,5 @@ int main(void)
     const struct CMUnitTest tests[] = {cmocka_unit_test(addresses_lie_in_domains),
                                        cmocka_unit_test(urls_are_split),
                                        cmocka_unit_test(queries_are_read_and_changed)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

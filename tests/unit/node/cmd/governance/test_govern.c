@@ -25,7 +25,7 @@ static int setup(void **state)
     command_shell_found(&shell);
     command_file(&shell, "offer.json", "{\"id\":\"https://x.example/1\"}");
     *state = &shell;
-    return command_run(&shell, NULL, "publish offer.json");
+    return command_run(&shell, nullptr, "publish offer.json");
 }
 
 #define FOUND "federation new --out f.fcr --name F --governor "
@@ -33,28 +33,28 @@ static int setup(void **state)
 static void a_federation_has_terms_that_can_be(void **state)
 {
     static const struct command_case cases[] = {
-        {"federation new", FC_EXIT_USAGE, NULL, "--name and at least one --governor"},
-        {"federation", FC_EXIT_USAGE, NULL, "missing subcommand: new\n"},
-        {"federation old", FC_EXIT_USAGE, NULL, "unknown subcommand \"old\": expected new\n"},
-        {FOUND "'Alice FR,alice.key'", FC_EXIT_USAGE, NULL,
+        {"federation new", FC_EXIT_USAGE, nullptr, "--name and at least one --governor"},
+        {"federation", FC_EXIT_USAGE, nullptr, "missing subcommand: new\n"},
+        {"federation old", FC_EXIT_USAGE, nullptr, "unknown subcommand \"old\": expected new\n"},
+        {FOUND "'Alice FR,alice.key'", FC_EXIT_USAGE, nullptr,
          "invalid governor \"Alice FR,alice.key\""},
-        {FOUND "alice.key", FC_EXIT_USAGE, NULL, "NAME,COUNTRY,KEY"},
-        {FOUND "Alice,France,alice.key", FC_EXIT_USAGE, NULL,
+        {FOUND "alice.key", FC_EXIT_USAGE, nullptr, "NAME,COUNTRY,KEY"},
+        {FOUND "Alice,France,alice.key", FC_EXIT_USAGE, nullptr,
          "invalid country \"France\": expected two capital letters"},
-        {FOUND "Alice,FR,none.key", FC_EXIT_MISSING, NULL, "governor Alice: key none.key"},
-        {FOUND "Alice,FR,node/keys/feed-operator.key", FC_EXIT_USAGE, NULL,
+        {FOUND "Alice,FR,none.key", FC_EXIT_MISSING, nullptr, "governor Alice: key none.key"},
+        {FOUND "Alice,FR,node/keys/feed-operator.key", FC_EXIT_USAGE, nullptr,
          "is a feed key, not a governor key"},
-        {FOUND "Alice,FR,alice.key --governor Bob,FR,alice.key", FC_EXIT_USAGE, NULL,
+        {FOUND "Alice,FR,alice.key --governor Bob,FR,alice.key", FC_EXIT_USAGE, nullptr,
          "Alice and Bob have the same key"},
-        {FOUND "Alice,FR,alice.key --quorum 2", FC_EXIT_USAGE, NULL,
+        {FOUND "Alice,FR,alice.key --quorum 2", FC_EXIT_USAGE, nullptr,
          "invalid quorum of 2 of 1 governors"},
-        {FOUND "Alice,FR,alice.key --governor Bob,FR,bruno.key --quorum 1", FC_EXIT_USAGE, NULL,
+        {FOUND "Alice,FR,alice.key --governor Bob,FR,bruno.key --quorum 1", FC_EXIT_USAGE, nullptr,
          "more than half"},
-        {FOUND "Alice,FR,alice.key --admit 2", FC_EXIT_USAGE, NULL, "2 of 1 governors to admit"},
-        {FOUND "Alice,FR,alice.key --heartbeat 6", FC_EXIT_USAGE, NULL, "'6' is not a duration"},
-        {FOUND "Alice,FR,alice.key --quota-bytes '4 GB'", FC_EXIT_USAGE, NULL, "4 GB"},
-        {FOUND "'Alice, of Paris,FR,alice.key' --key alice.key", 0, "complete", NULL},
-        {"show f.fcr", 0, "Alice, of Paris", NULL},
+        {FOUND "Alice,FR,alice.key --admit 2", FC_EXIT_USAGE, nullptr, "2 of 1 governors to admit"},
+        {FOUND "Alice,FR,alice.key --heartbeat 6", FC_EXIT_USAGE, nullptr, "'6' is not a duration"},
+        {FOUND "Alice,FR,alice.key --quota-bytes '4 GB'", FC_EXIT_USAGE, nullptr, "4 GB"},
+        {FOUND "'Alice, of Paris,FR,alice.key' --key alice.key", 0, "complete", nullptr},
+        {"show f.fcr", 0, "Alice, of Paris", nullptr},
     };
     COMMANDS_HOLD(*state, cases);
 }
@@ -65,20 +65,21 @@ static void an_application_says_what_a_certificate_can(void **state)
 {
     struct command_shell *shell = *state;
     static const struct command_case cases[] = {
-        {"apply --name New", FC_EXIT_USAGE, NULL, "--name, --country and --url are required"},
-        {APPLY "--country de", FC_EXIT_USAGE, NULL, "invalid country \"de\""},
-        {APPLY "--country DE --endpoint new.example:7400", FC_EXIT_USAGE, NULL, "tcp://HOST:PORT"},
-        {APPLY "--country DE --endpoint tcp://x:1 --node-key none", FC_EXIT_USAGE, NULL,
+        {"apply --name New", FC_EXIT_USAGE, nullptr, "--name, --country and --url are required"},
+        {APPLY "--country de", FC_EXIT_USAGE, nullptr, "invalid country \"de\""},
+        {APPLY "--country DE --endpoint new.example:7400", FC_EXIT_USAGE, nullptr,
+         "tcp://HOST:PORT"},
+        {APPLY "--country DE --endpoint tcp://x:1 --node-key none", FC_EXIT_USAGE, nullptr,
          "--endpoint cannot be combined with --node-key none"},
-        {APPLY "--country DE --federation cert.fcr", FC_EXIT_USAGE, NULL,
+        {APPLY "--country DE --federation cert.fcr", FC_EXIT_USAGE, nullptr,
          "cert.fcr contains no charter"},
-        {APPLY "--country DE --federation offer.json", FC_EXIT_USAGE, NULL,
+        {APPLY "--country DE --federation offer.json", FC_EXIT_USAGE, nullptr,
          "not a fedcat record file"},
-        {APPLY "--country DE --keys nobody", FC_EXIT_MISSING, NULL, "feed-nobody.key"},
-        {APPLY "--country DE --feed alice.key", FC_EXIT_USAGE, NULL,
+        {APPLY "--country DE --keys nobody", FC_EXIT_MISSING, nullptr, "feed-nobody.key"},
+        {APPLY "--country DE --feed alice.key", FC_EXIT_USAGE, nullptr,
          "is a governor key; a feed key is required"},
-        {APPLY "--country DE --participant 40d5", FC_EXIT_USAGE, NULL, "64 hexadecimal digits"},
-        {APPLY "--country DE", 0, "fedcat review new.fcr", NULL},
+        {APPLY "--country DE --participant 40d5", FC_EXIT_USAGE, nullptr, "64 hexadecimal digits"},
+        {APPLY "--country DE", 0, "fedcat review new.fcr", nullptr},
     };
     COMMANDS_HOLD(shell, cases);
     /* A directory of that name, where one happens to stand, is not the key. */
@@ -91,24 +92,24 @@ static void an_application_says_what_a_certificate_can(void **state)
 static void signatures_gather_in_a_file(void **state)
 {
     static const struct command_case cases[] = {
-        {"admit cert.fcr", FC_EXIT_USAGE, NULL, "cert.fcr contains no application"},
+        {"admit cert.fcr", FC_EXIT_USAGE, nullptr, "cert.fcr contains no application"},
         {"admit app.fcr --key 'a b'", FC_EXIT_USAGE, "", "invalid key name \"a b\""},
         {"admit app.fcr --key node/keys/feed-operator.key", FC_EXIT_USAGE, "",
          "a governor key is required"},
         {"admit app.fcr --key alice.key --out one.fcr", 0, "1 of 2", ""},
-        {"submit one.fcr", FC_EXIT_REFUSED, NULL, "not enough valid signatures"},
+        {"submit one.fcr", FC_EXIT_REFUSED, nullptr, "not enough valid signatures"},
         {"cosign one.fcr --key alice.key", 0, "1 of 2", ""},
         {"cosign one.fcr --key bruno.key", 0, "2 of 2", ""},
-        {"cosign app.fcr --key bruno.key", FC_EXIT_USAGE, NULL, "fedcat review app.fcr"},
-        {"cosign offer.json --key bruno.key", FC_EXIT_USAGE, NULL, "not a fedcat record file"},
-        {"submit app.fcr", FC_EXIT_USAGE, NULL, "send it to a governor"},
-        {"submit none.fcr", FC_EXIT_MISSING, NULL, "none.fcr"},
-        {"submit", FC_EXIT_USAGE, NULL, "missing argument: the files to submit"},
-        {"submit cert.fcr --json", 0, "\"type\":\"certificate\"", NULL},
-        {"log", 0, "admission of Nimbus Cloud (", NULL},
-        {"log --json", 0, "\"certificate\"", NULL},
-        {"show cert.fcr --json", 0, "\"Nimbus Cloud\"", NULL},
-        {"show offer.json", FC_EXIT_USAGE, NULL, "not a fedcat record file"},
+        {"cosign app.fcr --key bruno.key", FC_EXIT_USAGE, nullptr, "fedcat review app.fcr"},
+        {"cosign offer.json --key bruno.key", FC_EXIT_USAGE, nullptr, "not a fedcat record file"},
+        {"submit app.fcr", FC_EXIT_USAGE, nullptr, "send it to a governor"},
+        {"submit none.fcr", FC_EXIT_MISSING, nullptr, "none.fcr"},
+        {"submit", FC_EXIT_USAGE, nullptr, "missing argument: the files to submit"},
+        {"submit cert.fcr --json", 0, "\"type\":\"certificate\"", nullptr},
+        {"log", 0, "admission of Nimbus Cloud (", nullptr},
+        {"log --json", 0, "\"certificate\"", nullptr},
+        {"show cert.fcr --json", 0, "\"Nimbus Cloud\"", nullptr},
+        {"show offer.json", FC_EXIT_USAGE, nullptr, "not a fedcat record file"},
     };
     COMMANDS_HOLD(*state, cases);
 }
@@ -117,14 +118,14 @@ static void signatures_gather_in_a_file(void **state)
 static void without_a_node(void **state)
 {
     static const struct command_case cases[] = {
-        {"review app.fcr --home none", FC_EXIT_MISSING, NULL, "later records with --records"},
+        {"review app.fcr --home none", FC_EXIT_MISSING, nullptr, "later records with --records"},
         {"cosign cert.fcr --key alice.key --home none", 0, "(check with --records CHARTER)",
          "certificate of Nimbus Cloud"},
-        {"revoke 'Nimbus Cloud' --freeze --reason x --home none", FC_EXIT_MISSING, NULL,
+        {"revoke 'Nimbus Cloud' --freeze --reason x --home none", FC_EXIT_MISSING, nullptr,
          "later records with --records"},
-        {APPLY "--country DE --home none", FC_EXIT_MISSING, NULL,
+        {APPLY "--country DE --home none", FC_EXIT_MISSING, nullptr,
          "id or charter with --federation"},
-        {"status --home none", FC_EXIT_MISSING, NULL,
+        {"status --home none", FC_EXIT_MISSING, nullptr,
          "fedcat join, bring back a lost one with fedcat repair, or choose another directory"},
     };
     COMMANDS_HOLD(*state, cases);
@@ -134,7 +135,7 @@ static void without_a_node(void **state)
 static void join_files(const struct command_shell *shell, const char *one, const char *other,
                        const char *to)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     const char *const names[] = {one, other};
     for (size_t i = 0; i < 2; i++) {
         char *path = tempdir_path(shell->dir, names[i]);
@@ -153,30 +154,31 @@ static void each_record_of_a_file_is_handled_and_told(void **state)
 {
     struct command_shell *shell = *state;
     static const struct command_case before[] = {
-        {"key new feed alpha", 0, "", NULL},
-        {"key new recovery alpha", 0, "", NULL},
-        {"key new feed beta", 0, "", NULL},
-        {"key new recovery beta", 0, "", NULL},
-        {HOSTED "--keys alpha --name Alpha --url https://h.example --out alpha.fcr", 0, "", NULL},
-        {HOSTED "--keys beta --name Beta --url https://b.example --out beta.fcr", 0, "", NULL},
+        {"key new feed alpha", 0, "", nullptr},
+        {"key new recovery alpha", 0, "", nullptr},
+        {"key new feed beta", 0, "", nullptr},
+        {"key new recovery beta", 0, "", nullptr},
+        {HOSTED "--keys alpha --name Alpha --url https://h.example --out alpha.fcr", 0, "",
+         nullptr},
+        {HOSTED "--keys beta --name Beta --url https://b.example --out beta.fcr", 0, "", nullptr},
     };
     static const struct command_case admitted[] = {
         {"admit both.fcr --key alice.key --out both.cert", 0,
          "certificate of Alpha (FR)\n  signatures    1 of 2\ncertificate of Beta (FR)\n",
          ": Alpha (FR), https://h.example"},
-        {"cosign both.cert --key bruno.key --json", 0, "\"complete\":true", NULL},
-        {"submit both.cert", 0, NULL, "Alpha (FR): accepted"},
-        {"submit both.cert", 0, NULL, "Beta (FR): accepted"},
-        {"participants", 0, "Alpha", NULL},
-        {"participants", 0, "Beta", NULL},
+        {"cosign both.cert --key bruno.key --json", 0, "\"complete\":true", nullptr},
+        {"submit both.cert", 0, nullptr, "Alpha (FR): accepted"},
+        {"submit both.cert", 0, nullptr, "Beta (FR): accepted"},
+        {"participants", 0, "Alpha", nullptr},
+        {"participants", 0, "Beta", nullptr},
     };
     static const struct command_case mixed[] = {
         /* what is complete beside it stays as it is */
-        {"admit alpha.fcr --key alice.key --quiet --out one.cert", 0, "1 of 2", NULL},
-        {"submit mixed.cert", FC_EXIT_REFUSED, NULL, "not enough valid signatures"},
-        {"submit mixed.cert", FC_EXIT_REFUSED, NULL, "Beta (FR): accepted"},
-        {"cosign mixed.cert --key carla.key --quiet", 0, "2 of 2", NULL},
-        {"submit mixed.cert", 0, NULL, "Alpha (FR): accepted"},
+        {"admit alpha.fcr --key alice.key --quiet --out one.cert", 0, "1 of 2", nullptr},
+        {"submit mixed.cert", FC_EXIT_REFUSED, nullptr, "not enough valid signatures"},
+        {"submit mixed.cert", FC_EXIT_REFUSED, nullptr, "Beta (FR): accepted"},
+        {"cosign mixed.cert --key carla.key --quiet", 0, "2 of 2", nullptr},
+        {"submit mixed.cert", 0, nullptr, "Alpha (FR): accepted"},
     };
     COMMANDS_HOLD(shell, before);
     join_files(shell, "alpha.fcr", "beta.fcr", "both.fcr");
@@ -189,7 +191,7 @@ static void each_record_of_a_file_is_handled_and_told(void **state)
 /* As one that came over HTTP. */
 static void leave_application(const struct command_shell *shell)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     struct fc_home home = {.path = tempdir_path(shell->dir, "node")};
     struct fc_record record;
     char *path = tempdir_path(shell->dir, "app.fcr");
@@ -206,29 +208,30 @@ static void applications_wait_for_a_governor(void **state)
 {
     struct command_shell *shell = *state;
     static const struct command_case before[] = {
-        {"applications", 0, NULL, NULL},
-        {"applications look", FC_EXIT_USAGE, NULL,
+        {"applications", 0, nullptr, nullptr},
+        {"applications look", FC_EXIT_USAGE, nullptr,
          "unknown subcommand \"look\": expected list, save or drop"},
-        {"applications save", FC_EXIT_USAGE, NULL, "save requires one id"},
-        {"applications drop", FC_EXIT_USAGE, NULL, "drop requires exactly one of"},
-        {"applications list --all", FC_EXIT_USAGE, NULL, "only valid with drop"},
-        {"applications drop --older-than 7", FC_EXIT_USAGE, NULL, "'7' is not a duration"},
-        {"applications save 12345678", FC_EXIT_MISSING, NULL, "no pending application has this id"},
-        {"applications save x", FC_EXIT_USAGE, NULL, "x: invalid or ambiguous application id"},
+        {"applications save", FC_EXIT_USAGE, nullptr, "save requires one id"},
+        {"applications drop", FC_EXIT_USAGE, nullptr, "drop requires exactly one of"},
+        {"applications list --all", FC_EXIT_USAGE, nullptr, "only valid with drop"},
+        {"applications drop --older-than 7", FC_EXIT_USAGE, nullptr, "'7' is not a duration"},
+        {"applications save 12345678", FC_EXIT_MISSING, nullptr,
+         "no pending application has this id"},
+        {"applications save x", FC_EXIT_USAGE, nullptr, "x: invalid or ambiguous application id"},
     };
     static const struct command_case after[] = {
-        {"applications --json", 0, "\"Nimbus Cloud\"", NULL},
-        {"applications drop --older-than 1h", 0, NULL, "0 dropped"},
-        {"applications drop --all", 0, NULL, "1 dropped"},
-        {"applications", 0, NULL, NULL},
+        {"applications --json", 0, "\"Nimbus Cloud\"", nullptr},
+        {"applications drop --older-than 1h", 0, nullptr, "0 dropped"},
+        {"applications drop --all", 0, nullptr, "1 dropped"},
+        {"applications", 0, nullptr, nullptr},
     };
     char line[80];
     COMMANDS_HOLD(shell, before);
     leave_application(shell);
-    assert_int_equal(command_run(shell, NULL, "applications"), 0);
+    assert_int_equal(command_run(shell, nullptr, "applications"), 0);
     assert_non_null(strstr(shell->out, "application of Nimbus Cloud (DE)"));
     (void)snprintf(line, sizeof line, "applications save %.12s --out none/app.fcr", shell->out);
-    assert_int_equal(command_run(shell, NULL, line), FC_EXIT_MISSING);
+    assert_int_equal(command_run(shell, nullptr, line), FC_EXIT_MISSING);
     assert_non_null(strstr(shell->err, "none/app.fcr: not found"));
     COMMANDS_HOLD(shell, after);
 }
@@ -236,18 +239,19 @@ static void applications_wait_for_a_governor(void **state)
 static void a_charter_is_followed_by_the_next(void **state)
 {
     static const struct command_case cases[] = {
-        {"charter", FC_EXIT_USAGE, NULL, "missing subcommand: sign, show, rotate, refresh or pin"},
-        {"charter show", 0, "Carla", NULL},
-        {"charter pin", FC_EXIT_USAGE, NULL, "charter pin requires a hash"},
-        {"charter pin 12", FC_EXIT_USAGE, NULL, "12"},
-        {"charter sign", FC_EXIT_USAGE, NULL, ""},
-        {"charter sign cert.fcr --key carla.key", FC_EXIT_USAGE, NULL, "cert.fcr"},
+        {"charter", FC_EXIT_USAGE, nullptr,
+         "missing subcommand: sign, show, rotate, refresh or pin"},
+        {"charter show", 0, "Carla", nullptr},
+        {"charter pin", FC_EXIT_USAGE, nullptr, "charter pin requires a hash"},
+        {"charter pin 12", FC_EXIT_USAGE, nullptr, "12"},
+        {"charter sign", FC_EXIT_USAGE, nullptr, ""},
+        {"charter sign cert.fcr --key carla.key", FC_EXIT_USAGE, nullptr, "cert.fcr"},
         {"charter rotate --key alice.key --out next.fcr", 0,
          "1 of 2, and 1 of 2 previous governors", "partly signed"},
-        {"submit next.fcr", FC_EXIT_REFUSED, NULL, "not enough valid signatures"},
+        {"submit next.fcr", FC_EXIT_REFUSED, nullptr, "not enough valid signatures"},
         {"charter sign next.fcr --key bruno.key", 0, "2 of 2", ""},
-        {"submit next.fcr", 0, NULL, "accepted"},
-        {"charter show", 0, "charter 2 of Test", NULL},
+        {"submit next.fcr", 0, nullptr, "accepted"},
+        {"charter show", 0, "charter 2 of Test", nullptr},
     };
     COMMANDS_HOLD(*state, cases);
 }
@@ -255,20 +259,20 @@ static void a_charter_is_followed_by_the_next(void **state)
 static void what_was_admitted_is_taken_back(void **state)
 {
     static const struct command_case cases[] = {
-        {"takedown 'Nimbus Cloud'", FC_EXIT_USAGE, NULL, ""},
-        {"takedown 'Nimbus Cloud' https://x.example/2", FC_EXIT_MISSING, NULL,
+        {"takedown 'Nimbus Cloud'", FC_EXIT_USAGE, nullptr, ""},
+        {"takedown 'Nimbus Cloud' https://x.example/2", FC_EXIT_MISSING, nullptr,
          "https://x.example/2"},
         {"takedown 'Nimbus Cloud' https://x.example/1 --key alice.key --key bruno.key --submit "
          "--out down.fcr",
          0, "2 of 2", ""},
-        {"get https://x.example/1", FC_EXIT_MISSING, NULL, "taken down"},
-        {"revoke", FC_EXIT_USAGE, NULL, "missing argument: a participant's id"},
+        {"get https://x.example/1", FC_EXIT_MISSING, nullptr, "taken down"},
+        {"revoke", FC_EXIT_USAGE, nullptr, "missing argument: a participant's id"},
         {"revoke 'Nimbus Cloud' --last-valid 1.99 --key alice.key", FC_EXIT_USAGE, "",
          "the newest version on this node is 1.1"},
-        {"revoke Nimbus", FC_EXIT_MISSING, NULL, "no participant is named \"Nimbus\""},
+        {"revoke Nimbus", FC_EXIT_MISSING, nullptr, "no participant is named \"Nimbus\""},
         {"revoke 'Nimbus Cloud' --key alice.key --key bruno.key --submit --out gone.fcr", 0,
          "2 of 2", ""},
-        {"participants", 0, "frozen", NULL},
+        {"participants", 0, "frozen", nullptr},
         {"publish offer.json", FC_EXIT_REFUSED, "", "revoked"},
     };
     COMMANDS_HOLD(*state, cases);

@@ -39,16 +39,19 @@ static void faults_are_told_by_row_and_column(void **state)
 {
     struct command_shell *shell = *state;
     static const struct command_case cases[] = {
-        {"host", FC_EXIT_USAGE, NULL, "missing argument: the CSV file"},
-        {"host none.csv", FC_EXIT_MISSING, NULL, "none.csv"},
-        {"host head.csv", FC_EXIT_USAGE, NULL, "has no column \"url\""},
-        {"host open.csv", FC_EXIT_USAGE, NULL, "open.csv: row 2: a quotation mark is not closed"},
-        {"host bad.csv", FC_EXIT_USAGE, NULL, "bad.csv: row 3, column A (name): is empty"},
-        {"host bad.csv", FC_EXIT_USAGE, NULL, "row 4, column C (country): must be a country"},
-        {"host bad.csv", FC_EXIT_USAGE, NULL, "row 5, column B (url): duplicate of row 2"},
-        {"host bad.csv", FC_EXIT_USAGE, NULL, "row 6, column B (url): already a participant, with"},
-        {"host bad.csv", FC_EXIT_USAGE, NULL, "4 errors; nothing was created"},
-        {"host bare.csv", FC_EXIT_USAGE, NULL, "row 2, column C (url): must start with https://"},
+        {"host", FC_EXIT_USAGE, nullptr, "missing argument: the CSV file"},
+        {"host none.csv", FC_EXIT_MISSING, nullptr, "none.csv"},
+        {"host head.csv", FC_EXIT_USAGE, nullptr, "has no column \"url\""},
+        {"host open.csv", FC_EXIT_USAGE, nullptr,
+         "open.csv: row 2: a quotation mark is not closed"},
+        {"host bad.csv", FC_EXIT_USAGE, nullptr, "bad.csv: row 3, column A (name): is empty"},
+        {"host bad.csv", FC_EXIT_USAGE, nullptr, "row 4, column C (country): must be a country"},
+        {"host bad.csv", FC_EXIT_USAGE, nullptr, "row 5, column B (url): duplicate of row 2"},
+        {"host bad.csv", FC_EXIT_USAGE, nullptr,
+         "row 6, column B (url): already a participant, with"},
+        {"host bad.csv", FC_EXIT_USAGE, nullptr, "4 errors; nothing was created"},
+        {"host bare.csv", FC_EXIT_USAGE, nullptr,
+         "row 2, column C (url): must start with https://"},
     };
     command_file(shell, "head.csv", "name;country\nAlpha;FR\n");
     command_file(shell, "bare.csv", "name;country;url\nAlpha;FR;www.alpha.example\n");
@@ -58,7 +61,7 @@ static void faults_are_told_by_row_and_column(void **state)
                  "Gamma;https://c.example;Atlantis\nDelta;https://alpha.example;FR\n"
                  "Nimbus;https://nimbus.example;DE\n");
     COMMANDS_HOLD(shell, cases);
-    assert_int_equal(command_run(shell, NULL, "key list"), 0);
+    assert_int_equal(command_run(shell, nullptr, "key list"), 0);
     assert_null(strstr(shell->out, "alpha"));
 }
 
@@ -66,16 +69,16 @@ static void a_table_is_admitted_and_grows(void **state)
 {
     struct command_shell *shell = *state;
     static const struct command_case first[] = {
-        {"host all.csv", 0, "2 applying, 0 already admitted", NULL},
+        {"host all.csv", 0, "2 applying, 0 already admitted", nullptr},
         {"review applications.fcr --key alice.key --key bruno.key --yes", 0,
-         "2 complete and submitted", NULL},
-        {"participants", 0, "M\u00fcller GmbH", NULL},
-        {"host all.csv --out none.fcr", 0, "0 applying, 2 already admitted", NULL},
-        {"publish offer.json --as alpha.example", 0, "Alpha SARL: 1 published", NULL},
+         "2 complete and submitted", nullptr},
+        {"participants", 0, "M\u00fcller GmbH", nullptr},
+        {"host all.csv --out none.fcr", 0, "0 applying, 2 already admitted", nullptr},
+        {"publish offer.json --as alpha.example", 0, "Alpha SARL: 1 published", nullptr},
     };
     static const struct command_case later[] = {
-        {"host all.csv --json", 0, "\"keys\":\"c.example\",\"member\":false", NULL},
-        {"review applications.fcr --key alice.key --quiet", 0, "1 to review", NULL},
+        {"host all.csv --json", 0, "\"keys\":\"c.example\",\"member\":false", nullptr},
+        {"review applications.fcr --key alice.key --quiet", 0, "1 to review", nullptr},
     };
     command_file(shell, "offer.json",
                  "{\"id\":\"https://x.example/1\",\"type\":\"Service\",\"name\":\"One\"}");
@@ -97,5 +100,5 @@ int main(void)
         EACH(faults_are_told_by_row_and_column),
         EACH(a_table_is_admitted_and_grows),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

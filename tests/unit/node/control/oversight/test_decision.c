@@ -88,7 +88,7 @@ static struct fc_hash take_down(struct world *world, struct fc_hash participant,
     const struct fc_takedown takedown = {world->fed.id, world->fed.charter_hash,
                                          participant,   fc_key_hash(fc_span_str(key)),
                                          commitment,    fc_span_str(reason)};
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     assert_int_equal(fc_takedown_body(&takedown, &body), FC_OK);
     fc_buf_clear(&world->record);
     fc_test_sign(FC_RECORD_TAKEDOWN, &body, world->fed.governors, 2, &world->record);
@@ -104,7 +104,7 @@ static struct fc_hash on_entry(struct world *world, const char *reason)
 static struct fc_hash on_section(struct world *world, const char *name, struct fc_span data,
                                  const char *reason)
 {
-    struct fc_buf manifest = {0};
+    struct fc_buf manifest = {};
     assert_int_equal(fc_manifest_write(data, &manifest), FC_OK);
     const struct fc_hash commitment = fc_piece_hash(fc_buf_span(&manifest));
     fc_buf_finish(&manifest);
@@ -262,8 +262,8 @@ static void test_forged_signature_gets_no_name(void **state)
 {
     struct world *world = *state;
     struct fc_signature signatures[3];
-    struct fc_buf forged = {0};
-    char *text = NULL;
+    struct fc_buf forged = {};
+    char *text = nullptr;
     size_t len = 0;
     world->fed.charter.admit = 3;
     fc_test_revocation(&world->party, &world->fed, 0, FC_REVOKE_FREEZE, &world->record);
@@ -277,12 +277,12 @@ static void test_forged_signature_gets_no_name(void **state)
 
     FILE *out = open_memstream(&text, &len);
     assert_non_null(out);
-    fc_decision_print(&decision, &(struct fc_decision_details){0}, out);
+    fc_decision_print(&decision, &(struct fc_decision_details){}, out);
     fc_record_print(&fc_ledger_find(world->ledger, &record.hash)->record, world->ledger, out);
     assert_int_equal(fclose(out), 0);
     for (uint32_t i = 0; i < 3; i++) {
         const struct fc_span name = world->fed.charter.governors[i].name;
-        assert_int_equal(memmem(text, len, name.data, name.len) != NULL, i != 1);
+        assert_int_equal(memmem(text, len, name.data, name.len) != nullptr, i != 1);
     }
     free(text);
     fc_buf_finish(&forged);
@@ -299,5 +299,5 @@ int main(void)
                                        TEST(test_rival_charters),
                                        TEST(test_conflicting_recoveries),
                                        TEST(test_forged_signature_gets_no_name)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -46,7 +46,7 @@ static const char *name_of(const struct fc_stmt_name *name)
 
 static void write_literal(struct fc_json *json, const struct fc_stmt_value *value)
 {
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     if (value->kind == FC_STMT_STRING)
         fc_json_text(json, "@value", value->text);
     else
@@ -70,7 +70,7 @@ static void write_values(const struct writer *writer, const char *key,
         if (value->kind == FC_STMT_NODE) {
             write_node(writer, value->node, !writer->is_flat);
         } else if (value->kind == FC_STMT_LIST) {
-            fc_json_object(writer->json, NULL);
+            fc_json_object(writer->json, nullptr);
             write_values(writer, "@list", value->items);
             fc_json_end(writer->json);
         } else {
@@ -84,13 +84,13 @@ static void write_values(const struct writer *writer, const char *key,
 static void write_node(const struct writer *writer, const struct fc_stmt_node *node,
                        bool may_describe)
 {
-    fc_json_object(writer->json, NULL);
+    fc_json_object(writer->json, nullptr);
     write_id(writer, node);
     if (may_describe && !writer->is_written[node->number]) {
         writer->is_written[node->number] = true;
         fc_json_array(writer->json, "@type");
         for (uint32_t i = 0; i < node->type_count; i++)
-            fc_json_text(writer->json, NULL, name_of(&node->types[i]));
+            fc_json_text(writer->json, nullptr, name_of(&node->types[i]));
         fc_json_end(writer->json);
         for (const struct fc_stmt_property *each = node->properties; each; each = each->next)
             write_values(writer, name_of(&each->name), each->values);
@@ -113,7 +113,7 @@ static void write_graph(const struct fc_document *document, bool is_flat, struct
     const struct writer writer = {statements, fc_json_create(), calloc(count + 1, sizeof(bool)),
                                   is_flat};
     assert_non_null(writer.is_written);
-    fc_json_array(writer.json, NULL);
+    fc_json_array(writer.json, nullptr);
     write_at_top(&writer, statements->presentation);
     write_at_top(&writer, document->about.credential);
     write_at_top(&writer, document->about.node);
@@ -148,7 +148,7 @@ static void describe(struct fc_span text, struct fc_buf *out)
         fc_buf_format(out, "\nlink %s", document.about.links.items[i]);
     for (uint32_t i = 0; i < document.fact_count; i++)
         fc_buf_format(out, "\nfact %d: %s", document.facts[i].field, document.facts[i].text);
-    assert_int_equal(fc_description_json(json, NULL, &files), FC_OK);
+    assert_int_equal(fc_description_json(json, nullptr, &files), FC_OK);
     assert_int_equal(fc_json_write(json, out), FC_OK);
     fc_buf_append(out, "", 1);
     fc_json_destroy(json);
@@ -163,8 +163,8 @@ struct tally {
 static void compare_layouts(struct tally *tally, const char *name, struct fc_span text)
 {
     struct fc_document document;
-    struct fc_buf nested = {0}, flat = {0}, expected = {0};
-    if (fc_document_read(text, &document, NULL) != FC_OK)
+    struct fc_buf nested = {}, flat = {}, expected = {};
+    if (fc_document_read(text, &document, nullptr) != FC_OK)
         return;
     write_graph(&document, false, &nested);
     write_graph(&document, true, &flat);
@@ -195,7 +195,7 @@ static void compare_files(struct tally *tally, const char *path)
 {
     DIR *folder = opendir(path);
     if (!folder) {
-        struct fc_buf text = {0};
+        struct fc_buf text = {};
         assert_true(fc_golden_read(path, &text));
         compare_layouts(tally, path, fc_buf_span(&text));
         fc_buf_finish(&text);
@@ -219,7 +219,7 @@ static void conclude(struct tally *tally, unsigned compared_min)
 
 static void our_samples(void **state)
 {
-    struct tally tally = {0};
+    struct tally tally = {};
     (void)state;
     compare_files(&tally, FEDCAT_SOURCE_DIR "/node/samples");
     compare_files(&tally, FEDCAT_SOURCE_DIR "/node/examples/clouds");
@@ -229,7 +229,7 @@ static void our_samples(void **state)
 
 static void published_documents(void **state)
 {
-    struct tally tally = {0};
+    struct tally tally = {};
     (void)state;
     compare_files(&tally, data_path("gaia-x/loire"));
     compare_files(&tally, data_path("gaia-x/tagus"));
@@ -263,7 +263,7 @@ static void companies_and_sites(void **state)
          "jurisdiction-only:EU"},
         {PROVIDER ",'proof':{'note':'not for the search'}", "jurisdiction-only:EU"},
     };
-    struct tally tally = {0};
+    struct tally tally = {};
     unsigned unexpected = 0;
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
@@ -292,7 +292,7 @@ static void an_offer_that_is_referred_to(void **state)
         "\"verifiableCredentials\":[{\"credentialSubject\":{\"type\":\"LegalParticipant\"}}]}";
     struct fc_document document;
     (void)state;
-    assert_int_equal(fc_document_read(fc_span_str(text), &document, NULL), FC_OK);
+    assert_int_equal(fc_document_read(fc_span_str(text), &document, nullptr), FC_OK);
     assert_string_equal(document.subject, "urn:x");
     fc_document_finish(&document);
 }
@@ -305,5 +305,5 @@ int main(void)
         cmocka_unit_test(companies_and_sites),
         cmocka_unit_test(an_offer_that_is_referred_to),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -46,12 +46,12 @@ static int setup(void **state)
     for (int i = 0; i < READERS; i++) {
         struct fc_test_party *party = &world->readers[i];
         struct fc_key made;
-        char *path = NULL;
+        char *path = nullptr;
         fc_test_party_init(party, &world->home.fed, i == BOB ? "bob" : "eve");
         add_record(world, &party->certificate_record);
         assert_int_equal(fc_home_key_path(&world->home.home, "feed", party->label, &path), FC_OK);
         assert_int_equal(
-            fc_keyfile_create(path, FC_KEY_FEED, party->feed.secret.b, fc_span(NULL, 0), &made),
+            fc_keyfile_create(path, FC_KEY_FEED, party->feed.secret.b, fc_span(nullptr, 0), &made),
             FC_OK);
         free(path);
     }
@@ -75,7 +75,7 @@ static enum fc_err send_as(struct world *world, const struct fc_hash *participan
                            uint32_t count, const char *document)
 {
     struct fc_content *contents = calloc(count + 1, sizeof *contents);
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     struct fc_unpack body;
     for (uint32_t i = 0; i < count; i++) {
         contents[i].key_hash = fc_key_hash(ops[i].key);
@@ -117,7 +117,7 @@ static enum fc_err set_status(struct world *world, const char *key, enum fc_stat
 {
     struct fc_op op = {
         .kind = status ? FC_OP_STATUS : FC_OP_DELETE, .key = fc_span_str(key), .status = status};
-    return send_as(world, &world->home.party.id, &unsaid, &op, 1, NULL);
+    return send_as(world, &world->home.party.id, &unsaid, &op, 1, nullptr);
 }
 
 /* `reader` -1 names no member. */
@@ -129,7 +129,7 @@ static enum fc_err act(struct world *world, enum fc_group_action action, const c
         audience.members = &world->readers[reader].id;
         audience.member_count = 1;
     }
-    return send_as(world, &world->home.party.id, &audience, NULL, 0, NULL);
+    return send_as(world, &world->home.party.id, &audience, nullptr, 0, nullptr);
 }
 
 static struct fc_reading_key new_key(struct world *world, const struct fc_hash *participant)
@@ -138,7 +138,7 @@ static struct fc_reading_key new_key(struct world *world, const struct fc_hash *
     struct fc_reading_key key;
     assert_int_equal(fc_reading_key_create(&world->home.home, participant, &audience.reading_key),
                      FC_OK);
-    assert_int_equal(send_as(world, participant, &audience, NULL, 0, NULL), FC_OK);
+    assert_int_equal(send_as(world, participant, &audience, nullptr, 0, nullptr), FC_OK);
     assert_int_equal(
         fc_reading_key_load(&world->home.home, participant, &audience.reading_key, &key), FC_OK);
     return key;
@@ -153,7 +153,7 @@ static struct fc_feed feed_of(struct world *world)
 
 static uint32_t last_op_count(struct world *world)
 {
-    struct fc_buf record = {0}, bytes = {0};
+    struct fc_buf record = {}, bytes = {};
     struct fc_ops ops;
     bool has_ops;
     assert_int_equal(
@@ -178,9 +178,9 @@ static enum fc_err read_entry(void *ctx, const struct fc_entry *entry)
 {
     struct reader *reader = ctx;
     struct fc_restricted_place place = {reader->world->home.party.id, entry->key};
-    struct fc_restricted_group group = {0};
-    struct fc_restricted_opened opened = {0};
-    struct fc_buf bytes = {0};
+    struct fc_restricted_group group = {};
+    struct fc_restricted_opened opened = {};
+    struct fc_buf bytes = {};
     if (fc_restricted_kind(entry->key) != reader->kind)
         return FC_OK;
     assert_int_equal(fc_replica_content(reader->world->home.replica, &place.participant,
@@ -188,9 +188,9 @@ static enum fc_err read_entry(void *ctx, const struct fc_entry *entry)
                      FC_OK);
     if (reader->kind == FC_RESTRICTED_OFFER) {
         reader->offers += fc_restricted_offer_open(fc_buf_span(&bytes), &place, reader->keys,
-                                                   reader->key_count, &opened, NULL) == FC_OK;
+                                                   reader->key_count, &opened, nullptr) == FC_OK;
     } else if (fc_restricted_group_open(fc_buf_span(&bytes), &place, &reader->key.secret, &group,
-                                        NULL) == FC_OK) {
+                                        nullptr) == FC_OK) {
         assert_true(reader->key_count + group.key_count <= GROUP_KEYS);
         memcpy(reader->keys + reader->key_count, group.keys, group.key_count * sizeof *group.keys);
         reader->key_count += group.key_count;
@@ -209,7 +209,7 @@ static size_t readable(struct reader *reader)
     for (int pass = 0; pass < 2; pass++) {
         reader->kind = pass == 0 ? FC_RESTRICTED_GROUP : FC_RESTRICTED_OFFER;
         assert_int_equal(
-            fc_replica_entries_all(home->replica, &home->party.id, NULL, read_entry, reader),
+            fc_replica_entries_all(home->replica, &home->party.id, nullptr, read_entry, reader),
             FC_OK);
     }
     assert_int_equal(fc_replica_commit(home->replica), FC_OK);
@@ -223,7 +223,7 @@ static struct reader new_reader(struct world *world, int index)
 
 static enum fc_err own_offer(struct world *world, const char *key, struct fc_own_offer *offer)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     struct fc_unpack body;
     struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
     fc_pack_array(&arguments, 2);
@@ -236,7 +236,7 @@ static enum fc_err own_offer(struct world *world, const char *key, struct fc_own
 
 static uint64_t key_count(struct world *world, const char *group)
 {
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     struct fc_unpack body;
     fc_pack_array(&arguments, 2);
     fc_message_put_hash(&arguments, &world->home.party.id);
@@ -249,7 +249,7 @@ static uint64_t key_count(struct world *world, const char *group)
 static enum fc_status public_status(struct world *world, const char *key)
 {
     struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
-    struct fc_buf hold = {0};
+    struct fc_buf hold = {};
     struct fc_entry entry;
     enum fc_err err =
         fc_replica_entry(world->home.replica, &world->home.party.id, &key_hash, &hold, &entry);
@@ -283,7 +283,7 @@ static void offers_move_only_when_told(void **state)
     fc_version version = feed_of(world).version;
     assert_int_equal(put(world, &partners, "urn:a", "{}"), FC_OK);
     assert_int_equal(put(world, &unsaid, "urn:a", "{}"), FC_E_DENIED);
-    assert_int_equal(fc_test_home_author(&world->home, FC_VERB_PREPARE, "urn:a", "{}", NULL),
+    assert_int_equal(fc_test_home_author(&world->home, FC_VERB_PREPARE, "urn:a", "{}", nullptr),
                      FC_E_DENIED);
     assert_int_equal(put(world, &unsaid, FC_READING_KEY_ENTRY, "{}"), FC_E_ARG);
     assert_int_equal(act(world, FC_GROUP_DELETE, "partners", -1), FC_E_DENIED);
@@ -312,13 +312,14 @@ static void former_members_read_nothing_new(void **state)
 {
     struct world *world = *state;
     const struct fc_audience members = {.group = FC_GROUP_OF_MEMBERS};
-    struct fc_buf revocation = {0};
+    struct fc_buf revocation = {};
     struct reader eve = new_reader(world, EVE);
     assert_int_equal(put(world, &members, "urn:1", "{}"), FC_OK);
     assert_int_equal(readable(&eve), 1);
 
     struct reader bob = new_reader(world, BOB); /* a heartbeat adds him, under the same key */
-    assert_int_equal(fc_test_home_author(&world->home, FC_VERB_AUTHOR, NULL, NULL, NULL), FC_OK);
+    assert_int_equal(fc_test_home_author(&world->home, FC_VERB_AUTHOR, nullptr, nullptr, nullptr),
+                     FC_OK);
     assert_int_equal(readable(&bob), 1);
     assert_int_equal(key_count(world, FC_GROUP_OF_MEMBERS), 1);
 
@@ -373,7 +374,7 @@ static void one_revocation_rekeys_many_groups(void **state)
 {
     enum { GROUPS = 40, OPS = 16 };
     struct world *world = *state;
-    struct fc_buf revocation = {0};
+    struct fc_buf revocation = {};
     (void)new_reader(world, EVE);
     world->home.party.certificate.quota_ops = OPS;
     world->home.party.certificate.g++;
@@ -384,13 +385,13 @@ static void one_revocation_rekeys_many_groups(void **state)
         snprintf(name, sizeof name, "g%d", i);
         assert_int_equal(act(world, FC_GROUP_NEW, name, EVE), FC_OK);
     }
-    assert_int_equal(act(world, FC_GROUP_REFRESH, NULL, -1), FC_OK);
+    assert_int_equal(act(world, FC_GROUP_REFRESH, nullptr, -1), FC_OK);
     fc_test_revocation(&world->readers[EVE], &world->home.fed, 0, FC_REVOKE_REMOVE, &revocation);
     add_record(world, &revocation);
     fc_buf_finish(&revocation);
     fc_version version = feed_of(world).version;
     for (int i = 0; i < 4; i++)
-        assert_int_equal(act(world, FC_GROUP_REFRESH, NULL, -1), FC_OK);
+        assert_int_equal(act(world, FC_GROUP_REFRESH, nullptr, -1), FC_OK);
     assert_int_equal(feed_of(world).version, version + 3);
     assert_int_equal(last_op_count(world), GROUPS - 2 * OPS);
 }
@@ -416,7 +417,7 @@ static void the_provider_replaces_and_loses_its_key(void **state)
     assert_int_equal(put(world, &unsaid, "urn:1", "{}"), FC_E_DENIED);
     assert_int_equal(put(world, &everybody, "urn:3", "{}"), FC_OK);
     assert_int_equal(put(world, &unsaid, "urn:3", "[]"), FC_OK);
-    assert_int_equal(act(world, FC_GROUP_DISCARD, NULL, -1), FC_OK);
+    assert_int_equal(act(world, FC_GROUP_DISCARD, nullptr, -1), FC_OK);
     assert_int_equal(feed_of(world).entries, 2);
 }
 
@@ -425,7 +426,7 @@ static void a_request_states_its_asker_and_audience(void **state)
 {
     struct world *world = *state;
     const struct fc_audience edit = {.otherwise = FC_AUDIENCE_UNCHANGED};
-    assert_int_equal(put(world, &(struct fc_audience){0}, "urn:a", "{}"), FC_E_ARG);
+    assert_int_equal(put(world, &(struct fc_audience){}, "urn:a", "{}"), FC_E_ARG);
     assert_int_equal(put(world, &edit, "urn:a", "{}"), FC_E_MISSING); /* it was just deleted */
     assert_int_equal(act(world, FC_GROUP_NEW, "partners", -1), FC_OK);
     assert_int_equal(put(world, &partners, "urn:a", "{}"), FC_OK);
@@ -451,10 +452,11 @@ static void limits_are_named(void **state)
                                 .action = FC_GROUP_NEW,
                                 .members = ids,
                                 .member_count = FC_RESTRICTED_MEMBERS_MAX};
-    assert_int_equal(send_as(world, &world->home.party.id, &large, NULL, 0, NULL), FC_E_BOUND);
+    assert_int_equal(send_as(world, &world->home.party.id, &large, nullptr, 0, nullptr),
+                     FC_E_BOUND);
     assert_says(world, "4,096");
     free(ids);
-    assert_int_equal(fc_reading_keys_load(&world->home.home, NULL, &keys), FC_OK);
+    assert_int_equal(fc_reading_keys_load(&world->home.home, nullptr, &keys), FC_OK);
     assert_int_equal(keys.count, 0); /* a refused request leaves no key behind */
     fc_reading_keys_finish(&keys);
 
@@ -479,5 +481,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_request_states_its_asker_and_audience, setup, teardown),
         cmocka_unit_test_setup_teardown(limits_are_named, setup, teardown),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -31,7 +31,7 @@ static void answer(void *ctx, struct fc_span request, struct fc_buf *response)
 
 static int ask(const char *path, const char *request, unsigned times)
 {
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     int fd;
     assert_int_equal(fc_socket_connect(path, &fd), FC_OK);
     for (unsigned i = 0; i < times; i++)
@@ -43,7 +43,7 @@ static int ask(const char *path, const char *request, unsigned times)
 
 static void who_asks_for_much_lets_others_in_between(void **state)
 {
-    struct answers answers = {0};
+    struct answers answers = {};
     char *dir = tempdir_create(), *path = tempdir_path(dir, "socket");
     const struct fc_clients_config config = {.path = path, .ctx = &answers, .answer = answer};
     struct fc_clients *clients;
@@ -93,7 +93,7 @@ static void alike_requests_are_answered_each_in_its_order(void **state)
     const struct fc_clients_config config = {
         .path = path, .ctx = &taken, .answer = echo, .take = take};
     struct fc_clients *clients;
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     (void)state;
     assert_int_equal(fc_clients_create(&config, &clients), FC_OK);
     struct fc_socket_frames in = {.fd = ask(path, "", 0)};
@@ -126,5 +126,5 @@ int main(void)
         cmocka_unit_test(who_asks_for_much_lets_others_in_between),
         cmocka_unit_test(alike_requests_are_answered_each_in_its_order),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

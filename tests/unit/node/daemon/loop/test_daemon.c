@@ -23,20 +23,20 @@ static void commands_go_through_it(void **state)
 {
     struct running *node = *state;
     static const struct command_case cases[] = {
-        {"run", FC_EXIT_BUSY, NULL, "in use by another process"},
-        {"status", 0, "no peers", NULL},
-        {"peers --json", 0, "[]", NULL},
-        {"digest", 0, "1 entries", NULL},
-        {"get https://x.example/1", 0, "{\"id\":\"https://x.example/1\",\"type\":\"x\"}", NULL},
-        {"set-status ended https://x.example/1", 0, "1 changed", NULL},
-        {"search state:ended", 0, "1 of 1 entries", NULL},
-        {"verify", 0, "sound", NULL},
-        {"backup copy", 0, NULL, "keys, counters and tokens are not included"},
-        {"restore copy --force", FC_EXIT_BUSY, NULL, "the node is running; stop it first"},
-        {"restore copy --home other", 0, NULL, "1 entries in 1 feeds restored"},
+        {"run", FC_EXIT_BUSY, nullptr, "in use by another process"},
+        {"status", 0, "no peers", nullptr},
+        {"peers --json", 0, "[]", nullptr},
+        {"digest", 0, "1 entries", nullptr},
+        {"get https://x.example/1", 0, "{\"id\":\"https://x.example/1\",\"type\":\"x\"}", nullptr},
+        {"set-status ended https://x.example/1", 0, "1 changed", nullptr},
+        {"search state:ended", 0, "1 of 1 entries", nullptr},
+        {"verify", 0, "sound", nullptr},
+        {"backup copy", 0, nullptr, "keys, counters and tokens are not included"},
+        {"restore copy --force", FC_EXIT_BUSY, nullptr, "the node is running; stop it first"},
+        {"restore copy --home other", 0, nullptr, "1 entries in 1 feeds restored"},
     };
     static const struct running_case seen[] = {
-        {"GET /v1/participants/@/entries/#/meta", NULL, NULL, 200, "\"status\":\"ended\""},
+        {"GET /v1/participants/@/entries/#/meta", nullptr, nullptr, 200, "\"status\":\"ended\""},
     };
     COMMANDS_HOLD(&node->shell, cases);
     RUNNING_HOLDS(node, seen);
@@ -46,18 +46,18 @@ static void a_node_that_was_killed_runs_again(void **state)
 {
     struct running *node = *state;
     static const struct running_case cases[] = {
-        {"GET /v1/participants/@/entries/#", NULL, NULL, 200, "\"type\":\"x\""},
+        {"GET /v1/participants/@/entries/#", nullptr, nullptr, 200, "\"type\":\"x\""},
     };
     int status;
     assert_int_equal(kill(node->pid, SIGKILL), 0);
     assert_int_equal(waitpid(node->pid, &status, 0), node->pid);
-    assert_int_equal(command_run(&node->shell, NULL, "status"), 0);
+    assert_int_equal(command_run(&node->shell, nullptr, "status"), 0);
     assert_non_null(strstr(node->shell.out, "not running"));
     running_start(node, "run --log-format json");
     RUNNING_HOLDS(node, cases);
     /* each line of its log is an object of JSON */
     char *path = tempdir_path(node->shell.dir, "log");
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     assert_int_equal(fc_file_read(path, 1 << 20, &text), FC_OK);
     fc_buf_append(&text, "", 1);
     assert_int_equal(text.data[0], '{');
@@ -82,9 +82,9 @@ static void what_a_disk_lost_is_mended_while_it_runs(void **state)
     struct running *node = *state;
     static const struct command_case cases[] = {
         {"verify --repair", 0, "all rebuilt", ""},
-        {"verify", 0, "sound", NULL},
-        {"search state:ended", 0, "1 of 1 entries", NULL},
-        {"set-status active https://x.example/1", 0, "1 changed", NULL},
+        {"verify", 0, "sound", nullptr},
+        {"search state:ended", 0, "1 of 1 entries", nullptr},
+        {"set-status active https://x.example/1", 0, "1 changed", nullptr},
     };
     restart_with_lost_rows(node);
     COMMANDS_HOLD(&node->shell, cases);
@@ -92,7 +92,7 @@ static void what_a_disk_lost_is_mended_while_it_runs(void **state)
     /* Once a check has found damage, the node starts to heal it. So only the first command after
      * the loss is sure to see it. */
     restart_with_lost_rows(node);
-    assert_int_equal(command_run(&node->shell, NULL, "verify"), FC_EXIT_FAILED);
+    assert_int_equal(command_run(&node->shell, nullptr, "verify"), FC_EXIT_FAILED);
     assert_non_null(strstr(node->shell.out, "run fedcat repair"));
     assert_non_null(strstr(node->shell.out, " (Nimbus Cloud)\n"));
 }
@@ -111,13 +111,13 @@ static void a_mistake_in_its_configuration_is_named(void **state)
         {"listen: ['tcp://127.0.0.1:*'\n", "line "},
     };
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        const struct command_case one = {"run", FC_EXIT_USAGE, NULL, rows[i].says};
+        const struct command_case one = {"run", FC_EXIT_USAGE, nullptr, rows[i].says};
         command_file(*state, "node/fedcat.yaml", rows[i].text);
         assert_true(command_cases(*state, &one, 1));
     }
     static const struct command_case cases[] = {
-        {"run --log-format xml", FC_EXIT_USAGE, NULL, "text or json"},
-        {"run --log-level loud", FC_EXIT_USAGE, NULL, "error, warning, info or debug"},
+        {"run --log-format xml", FC_EXIT_USAGE, nullptr, "text or json"},
+        {"run --log-level loud", FC_EXIT_USAGE, nullptr, "error, warning, info or debug"},
     };
     command_file(*state, "node/fedcat.yaml", "listen: []\n");
     COMMANDS_HOLD(*state, cases);

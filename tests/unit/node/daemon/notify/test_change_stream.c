@@ -28,7 +28,7 @@ static void receive(void *ctx, const char *topic, struct fc_span body)
     struct subscriber *it = ctx;
     struct fc_json_value *json;
     char acme[65];
-    assert_ok(fc_json_parse(body, &json, NULL));
+    assert_ok(fc_json_parse(body, &json, nullptr));
     fc_hex(it->test->acme.id.b, 32, acme);
     const char *slash = strchr(topic, '/');
     const char *scope = "all";
@@ -92,9 +92,9 @@ static struct subscriber subscribe(struct fc_test_case *test)
 
 static void erase(struct fc_test_case *test, const struct fc_test_party *party)
 {
-    struct fc_test_batch batch = {0};
+    struct fc_test_batch batch = {};
     fc_test_batch_delete(&batch, "urn:one");
-    assert_ok(fc_test_publish(&test->a, party, &batch, NULL));
+    assert_ok(fc_test_publish(&test->a, party, &batch, nullptr));
     fc_test_batch_finish(&batch);
 }
 
@@ -102,7 +102,7 @@ static void test_two_participants_with_one_key(void **state)
 {
     struct fc_test_case *test = *state;
     struct subscriber it = subscribe(test);
-    struct fc_buf record = {0};
+    struct fc_buf record = {};
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
     fc_test_publish_one(&test->a, &test->other, "urn:one", "{\"a\":2}");
     expect(&it, "acme added 1/1;other added 1/2;");
@@ -255,5 +255,5 @@ int main(void)
         FC_TEST_ON(test_heartbeats_follow_subscriptions, "", 0),
         cmocka_unit_test(test_only_local_endpoints_go_without_curve),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

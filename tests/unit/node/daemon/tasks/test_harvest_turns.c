@@ -40,5 +40,5 @@ int main(void)
         cmocka_unit_test(a_slow_harvest_frees_its_host),
         cmocka_unit_test(slow_harvests_free_their_places),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

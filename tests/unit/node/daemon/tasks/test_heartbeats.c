@@ -20,12 +20,12 @@ enum { RUNS = 3, HOUR_MS = 3600 * 1000 }; /* of a round; the certificate's inter
 static void add_keys(const struct fc_test_home *home, unsigned count)
 {
     for (unsigned i = 0; i < count; i++) {
-        char name[16], *path = NULL;
+        char name[16], *path = nullptr;
         uint8_t seed[32] = {1, (uint8_t)i};
         struct fc_key made;
         (void)snprintf(name, sizeof name, "a%u", i);
         assert_int_equal(fc_home_key_path(&home->home, "feed", name, &path), FC_OK);
-        assert_int_equal(fc_keyfile_create(path, FC_KEY_FEED, seed, fc_span(NULL, 0), &made),
+        assert_int_equal(fc_keyfile_create(path, FC_KEY_FEED, seed, fc_span(nullptr, 0), &made),
                          FC_OK);
         free(path);
     }
@@ -45,7 +45,7 @@ static void each_key_has_its_turn_in_a_round(void **state)
 {
     (void)state;
     struct fc_test_home home;
-    const struct fc_log log = {0};
+    const struct fc_log log = {};
     fc_test_home_init(&home, false);
     add_keys(&home, (RUNS - 1) * FC_HEARTBEATS_KEYS + 5);
     struct fc_heartbeats beating = {.service = &home.service, .log = &log};
@@ -79,7 +79,7 @@ static void heartbeats_go_on_after_admissions(void **state)
 {
     (void)state;
     struct fc_test_home home;
-    const struct fc_log log = {0};
+    const struct fc_log log = {};
     fc_test_home_init(&home, false);
     struct fc_heartbeats beating = {.service = &home.service, .log = &log};
     assert_int_equal(heads_after_run(&home, &beating, home.now_ms), 1);
@@ -103,10 +103,10 @@ static void only_changes_of_keys_and_rules_start_a_scan_at_once(void **state)
     enum { MEMBERS = 398 }; /* and two more: four seconds between scans */
     struct fc_test_home home;
     struct fc_test_party other;
-    struct fc_test_batch batch = {0};
+    struct fc_test_batch batch = {};
     struct fc_upkeep upkeep;
     struct fc_config *config;
-    const struct fc_log log = {0};
+    const struct fc_log log = {};
     char piece[FC_CARRIER_KEY_BYTES];
     fc_test_home_init(&home, false);
     struct fc_test_node node = {.replica = home.replica};
@@ -138,7 +138,7 @@ static void only_changes_of_keys_and_rules_start_a_scan_at_once(void **state)
         assert_true(scans(&home, &upkeep));
         assert_false(scans(&home, &upkeep));
         fc_test_batch_delete(&batch, keys[i]);
-        assert_int_equal(fc_test_publish(&node, &other, &batch, NULL), FC_OK);
+        assert_int_equal(fc_test_publish(&node, &other, &batch, nullptr), FC_OK);
         assert_true(scans(&home, &upkeep));
     }
     fc_test_batch_finish(&batch);
@@ -154,5 +154,5 @@ int main(void)
         cmocka_unit_test(each_key_has_its_turn_in_a_round),
         cmocka_unit_test(heartbeats_go_on_after_admissions),
         cmocka_unit_test(only_changes_of_keys_and_rules_start_a_scan_at_once)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -101,5 +101,5 @@ int main(void)
         cmocka_unit_test(test_dkan_references),
         cmocka_unit_test(test_bad_record_costs_only_itself),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

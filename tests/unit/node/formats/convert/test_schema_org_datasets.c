@@ -115,5 +115,5 @@ int main(void)
         cmocka_unit_test(test_order_of_authors),
         cmocka_unit_test(test_web_page),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

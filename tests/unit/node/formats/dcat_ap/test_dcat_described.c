@@ -52,7 +52,7 @@ static void whose_word_goes_first(void **state)
         {"urn:uuid:1", OLD, RIVAL},
         {"urn:uuid:1", RIVAL, CITY},
     };
-    struct fc_dcat_members members = {0};
+    struct fc_dcat_members members = {};
     (void)state;
     make_members(&members);
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
@@ -76,7 +76,7 @@ static enum fc_err find_holder(void *ctx, const char *key, struct fc_hash *parti
 {
     (void)ctx;
     *participant = ids[CITY];
-    const char *const keys[] = {set, office, "urn:a[1]", "urn:b%5B1%5D", NULL};
+    const char *const keys[] = {set, office, "urn:a[1]", "urn:b%5B1%5D", nullptr};
     return fc_is_one_of(key, keys) ? FC_OK : FC_E_MISSING;
 }
 static enum fc_err find_entry(void *ctx, const struct fc_hash *participant, struct fc_span key,
@@ -101,7 +101,7 @@ static struct fc_rdf *read_turtle(const char *text)
     struct fc_error fault;
     snprintf(all, sizeof all, "@prefix p: <urn:> . @prefix dct: <%s> . %s", FC_DCT, text);
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
-    if (fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(all), NULL, NULL, &fault) != FC_OK)
+    if (fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(all), nullptr, nullptr, &fault) != FC_OK)
         fail_msg("%s: %s", all, fault.text);
     fc_rdf_sort(rdf);
     return rdf;
@@ -141,9 +141,9 @@ static void each_node_once_by_its_own(void **state)
         {CITY, "<urn:key> p:a 1 .", 1},
         {RIVAL, "<urn:key> p:a <urn:f> . <urn:f> p:a 1 .", 0},
     };
-    struct fc_dcat_members members = {0};
+    struct fc_dcat_members members = {};
     struct fc_dcat_described *described;
-    const struct fc_dcat_others others = {&members, find_holder, NULL};
+    const struct fc_dcat_others others = {&members, find_holder, nullptr};
     (void)state;
     make_members(&members);
     assert_int_equal(fc_dcat_described_create(&others, false, &described), FC_OK);
@@ -176,10 +176,10 @@ static void agents_are_described(void **state)
         {"<urn:4> dct:creator <https://nobody.example/> ; dct:relation <urn:x> .", 0},
         {"<urn:5> dct:publisher [ p:name 'own' ], 'text' .", 0},
     };
-    struct fc_dcat_members members = {0};
+    struct fc_dcat_members members = {};
     struct fc_dcat_described *described;
-    const struct fc_dcat_others others = {&members, find_holder, NULL};
-    const struct fc_contexts contexts = {NULL, find_entry, NULL, {{0}}};
+    const struct fc_dcat_others others = {&members, find_holder, nullptr};
+    const struct fc_contexts contexts = {nullptr, find_entry, nullptr, {{0}}};
     (void)state;
     make_members(&members);
     assert_int_equal(fc_dcat_described_create(&others, false, &described), FC_OK);
@@ -202,7 +202,7 @@ enum { LOOPS = 500 }; /* too many to follow every path */
 static void a_looped_node_is_described_once(void **state)
 {
     struct fc_dcat_described *described;
-    const struct fc_dcat_others others = {NULL, find_holder, NULL};
+    const struct fc_dcat_others others = {nullptr, find_holder, nullptr};
     (void)state;
     assert_int_equal(fc_dcat_described_create(&others, false, &described), FC_OK);
     for (int round = 0; round < 2; round++) {
@@ -242,8 +242,8 @@ static enum fc_err find_looped_entry(void *ctx, const struct fc_hash *participan
 static void a_looped_agent_is_copied(void **state)
 {
     struct fc_dcat_described *described;
-    const struct fc_dcat_others others = {NULL, find_holder, NULL};
-    const struct fc_contexts contexts = {NULL, find_looped_entry, NULL, {{0}}};
+    const struct fc_dcat_others others = {nullptr, find_holder, nullptr};
+    const struct fc_contexts contexts = {nullptr, find_looped_entry, nullptr, {{0}}};
     struct fc_rdf *rdf = read_turtle("p:a dct:publisher <https://city.example/office> .");
     size_t count;
     (void)state;
@@ -264,5 +264,5 @@ int main(void)
         cmocka_unit_test(a_looped_node_is_described_once),
         cmocka_unit_test(a_looped_agent_is_copied),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

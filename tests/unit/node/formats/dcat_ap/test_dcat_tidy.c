@@ -25,7 +25,7 @@ static struct fc_rdf *read_turtle(const char *text)
     snprintf(all, sizeof all, "@prefix dcat: <%s> . @prefix dct: <%s> . <https://s/> %s .", FC_DCAT,
              FC_DCT, text);
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
-    if (fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(all), NULL, NULL, &fault) != FC_OK)
+    if (fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(all), nullptr, nullptr, &fault) != FC_OK)
         fail_msg("%s: %s", all, fault.text);
     fc_rdf_sort(rdf);
     return rdf;
@@ -68,7 +68,7 @@ static void values_keep_what_they_say(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         char text[512], class[FC_RDF_NAME_BYTES];
-        struct fc_dcat_conformed done = {0};
+        struct fc_dcat_conformed done = {};
         snprintf(text, sizeof text, "a dcat:%s ; %s %s", cases[i].class, cases[i].name,
                  cases[i].value);
         snprintf(class, sizeof class, FC_DCAT "%s", cases[i].class);
@@ -84,7 +84,7 @@ static void values_keep_what_they_say(void **state)
 /* What a harvester looks for is there under its name, beside the one it came with. */
 static void other_properties_stand_in(void **state)
 {
-    struct fc_dcat_conformed done = {0};
+    struct fc_dcat_conformed done = {};
     struct fc_rdf *rdf = read_turtle("a dcat:Dataset ; dct:title 'T' ; dct:abstract 'A'");
     (void)state;
     assert_int_equal(fc_dcat_tidy(rdf, &done), FC_OK);
@@ -100,5 +100,5 @@ int main(void)
         cmocka_unit_test(values_keep_what_they_say),
         cmocka_unit_test(other_properties_stand_in),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

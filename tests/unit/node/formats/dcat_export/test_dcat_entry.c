@@ -35,37 +35,39 @@ static void fields_become_statements(void **state)
     static const struct {
         const char *content, *first, *second, *value;
     } rows[] = {
-        {VC("gx:ServiceOffering", "\"gx:name\":\"Disks\""), FC_DCT "title", NULL, "Disks"},
-        {VC("gx:ServiceOffering", "\"gx:name\":\"Disks\""), FC_RDF_TYPE, NULL, FC_DCAT "Resource"},
+        {VC("gx:ServiceOffering", "\"gx:name\":\"Disks\""), FC_DCT "title", nullptr, "Disks"},
+        {VC("gx:ServiceOffering", "\"gx:name\":\"Disks\""), FC_RDF_TYPE, nullptr,
+         FC_DCAT "Resource"},
         {VC("gx:ServiceOffering", "\"gx:name\":\"Disks\",\"gx:endpoint\":{\"gx:endpointURL\":"
                                   "\"https://x.example/api\"}"),
-         FC_DCAT "endpointURL", NULL, "https://x.example/api"},
+         FC_DCAT "endpointURL", nullptr, "https://x.example/api"},
         {VC("gx:ServiceOffering", "\"gx:name\":\"Disks\",\"gx:endpoint\":{\"gx:endpointURL\":"
                                   "\"https://x.example/api\"}"),
-         FC_RDF_TYPE, NULL, FC_DCAT "DataService"},
+         FC_RDF_TYPE, nullptr, FC_DCAT "DataService"},
         {VC("gx:ServiceOffering",
             "\"gx:name\":\"Disks\",\"gx:providedBy\":{\"id\":\"https://p.example/\"}"),
-         FC_DCT "publisher", NULL, "https://p.example/"},
+         FC_DCT "publisher", nullptr, "https://p.example/"},
         {VC("gx:ServiceOffering", "\"gx:name\":\"Disks\",\"gx:keyword\":[\"raid\"]"),
-         FC_DCAT "keyword", NULL, "raid"},
+         FC_DCAT "keyword", nullptr, "raid"},
         {VC("gx:ServiceOffering", "\"gx:name\":\"Disks\",\"gx:license\":\"https://l.example/1\""),
-         FC_DCT "license", NULL, "https://l.example/1"},
+         FC_DCT "license", nullptr, "https://l.example/1"},
         {VC("gx:DataProduct", "\"gx:name\":\"Maps\",\"gx:license\":\"https://l.example/1\","
                               "\"gx:accessURL\":\"https://x.example/get\""),
          FC_DCAT "distribution", FC_DCAT "accessURL", "https://x.example/get"},
         {VC("gx:DataProduct", "\"gx:name\":\"Maps\",\"gx:license\":\"https://l.example/1\","
                               "\"gx:accessURL\":\"https://x.example/get\""),
          FC_DCAT "distribution", FC_DCT "license", "https://l.example/1"},
-        {VC("gx:LegalPerson", "\"gx:legalName\":\"Nimbus\""), FC_FOAF "name", NULL, "Nimbus"},
-        {VC("gx:LegalPerson", "\"gx:legalName\":\"Nimbus\""), FC_RDF_TYPE, NULL, FC_FOAF "Agent"},
-        {"no document", FC_RDF_TYPE, NULL, FC_DCAT "Resource"},
+        {VC("gx:LegalPerson", "\"gx:legalName\":\"Nimbus\""), FC_FOAF "name", nullptr, "Nimbus"},
+        {VC("gx:LegalPerson", "\"gx:legalName\":\"Nimbus\""), FC_RDF_TYPE, nullptr,
+         FC_FOAF "Agent"},
+        {"no document", FC_RDF_TYPE, nullptr, FC_DCAT "Resource"},
     };
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         const struct fc_dcat_entry entry = {.key = fc_span_str("https://x.example/1"),
                                             .content = fc_span_str(rows[i].content)};
         struct fc_rdf *rdf;
         assert_int_equal(fc_rdf_create(&rdf), FC_OK);
-        assert_int_equal(fc_dcat_entry_describe(rdf, &entry, NULL), FC_OK);
+        assert_int_equal(fc_dcat_entry_describe(rdf, &entry, nullptr), FC_OK);
         fc_rdf_sort(rdf);
         const char *is = at(rdf, rows[i].first, rows[i].second);
         if (strcmp(is, rows[i].value) != 0)
@@ -79,5 +81,5 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(fields_become_statements),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

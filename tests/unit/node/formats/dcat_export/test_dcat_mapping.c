@@ -24,10 +24,10 @@
 static struct fc_rdf *exported(const char *content)
 {
     const struct fc_dcat_entry entry = {.key = fc_span_str(KEY), .content = fc_span_str(content)};
-    struct fc_dcat_conformed done = {0};
+    struct fc_dcat_conformed done = {};
     struct fc_rdf *rdf;
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
-    assert_int_equal(fc_dcat_entry_describe(rdf, &entry, NULL), FC_OK);
+    assert_int_equal(fc_dcat_entry_describe(rdf, &entry, nullptr), FC_OK);
     fc_rdf_sort(rdf);
     assert_int_equal(fc_dcat_conform(rdf, &done), FC_OK);
     assert_int_equal(done.dropped + done.demoted, 0);
@@ -45,17 +45,17 @@ static const char *value_of(const struct fc_rdf *rdf, const char *subject, const
 static void the_whole_description_is_exported(void **state)
 {
     static const char *const rows[][4] = {
-        {KEY, FC_DCT "language", NULL, EU "language/CAT"},
-        {KEY, FC_DCAT "keyword", NULL, "Hiking"},
-        {KEY, FC_DCT "modified", NULL, "2021-05-06"},
+        {KEY, FC_DCT "language", nullptr, EU "language/CAT"},
+        {KEY, FC_DCAT "keyword", nullptr, "Hiking"},
+        {KEY, FC_DCT "modified", nullptr, "2021-05-06"},
         {KEY, FC_DCT "publisher", FC_FOAF "name", "City"},
         {KEY, FC_DCT "creator", FC_FOAF "name", "Ada"},
         {KEY, FC_DCAT "contactPoint", FC_VCARD "hasEmail", "mailto:a@x.example"},
         {KEY, FC_DCT "temporal", FC_DCAT "endDate", "2020-06"},
         {KEY, FC_DCT "spatial", FC_DCAT "bbox", "POLYGON((4 50,6 50,6 52,4 52,4 50))"},
-        {"urn:x:all", FC_DCAT "downloadURL", NULL, "https://x.example/a%20b"},
-        {"urn:x:all", FC_DCT "format", NULL, EU "file-type/CSV"},
-        {"urn:x:all", FC_DCAT "byteSize", NULL, "1024"},
+        {"urn:x:all", FC_DCAT "downloadURL", nullptr, "https://x.example/a%20b"},
+        {"urn:x:all", FC_DCT "format", nullptr, EU "file-type/CSV"},
+        {"urn:x:all", FC_DCAT "byteSize", nullptr, "1024"},
     };
     const struct fc_rdf_term german = {
         .kind = FC_RDF_LITERAL, .text = fc_span_str("Wege"), .language = fc_span_str("de")};
@@ -79,13 +79,13 @@ static void a_file_inherits_only_the_licence_of_its_dataset(void **state)
 {
     struct fc_rdf *rdf = exported(DATASET(FILES));
     (void)state;
-    assert_string_equal(value_of(rdf, "urn:x:all", FC_DCT "license", NULL), "");
-    assert_string_equal(value_of(rdf, KEY, FC_DCT "license", NULL), "");
+    assert_string_equal(value_of(rdf, "urn:x:all", FC_DCT "license", nullptr), "");
+    assert_string_equal(value_of(rdf, KEY, FC_DCT "license", nullptr), "");
     fc_rdf_destroy(rdf);
     rdf = exported(DATASET(FILES ",\"license\":\"CC BY-NC 4.0\""));
-    assert_string_equal(value_of(rdf, "urn:x:all", FC_DCT "license", NULL),
+    assert_string_equal(value_of(rdf, "urn:x:all", FC_DCT "license", nullptr),
                         "https://creativecommons.org/licenses/by-nc/4.0/");
-    assert_string_equal(value_of(rdf, "urn:x:sample", FC_DCT "license", NULL),
+    assert_string_equal(value_of(rdf, "urn:x:sample", FC_DCT "license", nullptr),
                         "https://creativecommons.org/publicdomain/zero/1.0/");
     fc_rdf_destroy(rdf);
 }
@@ -96,7 +96,7 @@ static void declaring_the_prefix_does_not_make_an_entry_dcat(void **state)
                                   "\"http://schema.org/\"},\"@id\":\"" KEY "\","
                                   "\"@type\":\"Dataset\",\"name\":\"Paths\"}");
     (void)state;
-    assert_string_equal(value_of(rdf, KEY, FC_RDF_TYPE, NULL), FC_DCAT "Dataset");
+    assert_string_equal(value_of(rdf, KEY, FC_RDF_TYPE, nullptr), FC_DCAT "Dataset");
     fc_rdf_destroy(rdf);
 }
 
@@ -107,5 +107,5 @@ int main(void)
         cmocka_unit_test(a_file_inherits_only_the_licence_of_its_dataset),
         cmocka_unit_test(declaring_the_prefix_does_not_make_an_entry_dcat),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

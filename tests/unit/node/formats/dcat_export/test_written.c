@@ -71,7 +71,7 @@ static void what_an_import_writes(void **state)
         struct fc_error fault;
         fc_rdf_snprintf(text, sizeof text, P "%s", cases[i].text);
         assert_int_equal(fc_rdf_create(&rdf), FC_OK);
-        if (fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(text), NULL, NULL, &fault) != FC_OK)
+        if (fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(text), nullptr, nullptr, &fault) != FC_OK)
             fail_msg("%s: %s", text, fault.text);
         fc_rdf_sort(rdf);
         assert_int_equal(fc_dcat_split(rdf, &split), FC_OK);
@@ -132,7 +132,7 @@ static void what_others_write(void **state)
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct fc_buf document = {0};
+        struct fc_buf document = {};
         const char *fault;
         assert_int_equal(fc_rdf_json_head(&document), FC_OK);
         fc_buf_append(&document, cases[i].nodes, strlen(cases[i].nodes));
@@ -149,5 +149,5 @@ int main(void)
         cmocka_unit_test(what_an_import_writes),
         cmocka_unit_test(what_others_write),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

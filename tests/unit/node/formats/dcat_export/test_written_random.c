@@ -163,10 +163,10 @@ static void export_to(struct fc_span document, struct fc_buf *out)
     struct fc_json *json = fc_json_create();
     struct fc_rdf *rdf;
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
-    assert_int_equal(fc_dcat_entry_describe(rdf, &entry, NULL), FC_OK);
+    assert_int_equal(fc_dcat_entry_describe(rdf, &entry, nullptr), FC_OK);
     fc_rdf_sort(rdf);
-    fc_json_array(json, NULL);
-    assert_int_equal(fc_rdf_json_nodes(json, rdf, fc_rdf_find_iri(rdf, KEY), "b", NULL), FC_OK);
+    fc_json_array(json, nullptr);
+    assert_int_equal(fc_rdf_json_nodes(json, rdf, fc_rdf_find_iri(rdf, KEY), "b", nullptr), FC_OK);
     fc_json_end(json);
     fc_buf_clear(out);
     assert_int_equal(fc_json_write(json, out), FC_OK);
@@ -177,7 +177,7 @@ static void export_to(struct fc_span document, struct fc_buf *out)
 
 static void spellings_give_the_same_export(void **state)
 {
-    struct fc_buf expected = {0}, found = {0};
+    struct fc_buf expected = {}, found = {};
     uint64_t random = 1;
     unsigned fast = 0;
     (void)state;
@@ -205,5 +205,5 @@ static void spellings_give_the_same_export(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(spellings_give_the_same_export)};
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

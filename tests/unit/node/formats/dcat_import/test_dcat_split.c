@@ -26,7 +26,7 @@ static struct fc_rdf *read_turtle(const char *text)
     struct fc_rdf *rdf;
     struct fc_error fault;
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
-    if (fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(text), NULL, NULL, &fault) != FC_OK)
+    if (fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(text), nullptr, nullptr, &fault) != FC_OK)
         fail_msg("%s\n%u: %s", text, fault.line, fault.text);
     fc_rdf_sort(rdf);
     assert_int_equal(fc_dcat_listed_classes(rdf), FC_OK);
@@ -49,7 +49,7 @@ static enum fc_err keep(void *ctx, const char *iri, struct fc_span document)
     add(given->iris, iri);
     free(given->last);
     given->last = (char *)fc_span_dup(document);
-    assert_int_equal(fc_document_read(document, &about, NULL), FC_OK);
+    assert_int_equal(fc_document_read(document, &about, nullptr), FC_OK);
     assert_string_equal(about.key, iri); /* whatever else is in it */
     fc_document_finish(&about);
     return FC_OK;
@@ -73,12 +73,12 @@ static void what_has_no_name(void **state)
     } cases[] = {
         {"<urn:1> a c:Dataset ; c:distribution [ c:accessService [ a c:DataService ;"
          " d:title 'wms' ] ] .",
-         "urn:1 ", "", "wms", NULL},
+         "urn:1 ", "", "wms", nullptr},
         {"<urn:1> a c:DataService ; c:servesDataset [ a c:Dataset ; d:title 'served' ] .", "urn:1 ",
-         "", "served", NULL},
+         "", "served", nullptr},
         {"<urn:1> a c:Dataset ; d:source [ a c:Catalog ; d:title 'portal' ] ;"
          " c:inSeries [ a c:DatasetSeries ; d:title 'series' ] .",
-         "urn:1 ", "", "portal", NULL},
+         "urn:1 ", "", "portal", nullptr},
         {"<urn:1> a c:Dataset ; d:isPartOf _:c . _:c a c:Catalog ; d:title 'frame' ;"
          " c:dataset <urn:1>, <urn:2> . <urn:2> a c:Dataset .",
          "urn:1 urn:2 ", "", "urn:2", "frame"},
@@ -87,13 +87,13 @@ static void what_has_no_name(void **state)
          "urn:1 ", "", "urn:1", "record"},
         {"<urn:c> a c:Catalog ; c:dataset [ a c:Dataset ; d:title 'lost' ;"
          " d:source [ a c:Dataset ; d:title 'with it' ] ] .",
-         "", "\"lost\" ", NULL, NULL},
+         "", "\"lost\" ", nullptr, nullptr},
         {"<urn:c> a c:Catalog ; c:dataset [ d:identifier 'urn:1' ; d:title 'named' ],"
          " [ d:identifier '2' ; d:title 'two' ], [ d:identifier 'urn:t' ; d:title 'other' ] ."
          "<urn:t> d:title 'taken' .",
-         "urn:1 ", "\"two\" \"other\" ", "named", NULL},
+         "urn:1 ", "\"two\" \"other\" ", "named", nullptr},
         {"_:a a c:Dataset ; d:title 'a' ; d:source _:b . _:b a c:Dataset ; d:source _:a .", "",
-         "\"a\" ", NULL, NULL},
+         "\"a\" ", nullptr, nullptr},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
@@ -127,7 +127,7 @@ static void *read_ahead(void *ctx, const char *iri, struct fc_span document,
     (void)document;
     assert_true(source->work > 0);
     if (iri[strlen(iri) - 1] == '3') /* nothing is to be done with these */
-        return NULL;
+        return nullptr;
     atomic_fetch_add(&turns->held, 1);
     return strdup(iri);
 }
@@ -182,7 +182,7 @@ static struct turns split_many(unsigned from, unsigned to, unsigned number, enum
     struct turns turns = {.next = from, .number = number};
     const struct fc_dcat_split split = {&turns,       in_turn, no_fault, read_ahead,
                                         in_turn_with, forget,  is_known, known_in_turn};
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     forgetting = &turns;
     fc_buf_append(&text, P, strlen(P));
     for (unsigned i = from; i < to; i++) {
@@ -268,7 +268,7 @@ static void pages_of_a_catalogue(void **state)
         uint64_t page, pages;
         const char *next;
     } cases[] = {
-        {D(1), false, 0, 0, NULL},
+        {D(1), false, 0, 0, nullptr},
         {CKAN(1, "h:nextPage 'http://e/c?page=2' ;"), true, 1, 3, "http://e/c?page=2"},
         {CKAN(2, "h:nextPage 'http://e/c?page=3' ; h:previousPage 'http://e/c?page=1' ;"), true, 2,
          3, "http://e/c?page=3"},
@@ -277,30 +277,30 @@ static void pages_of_a_catalogue(void **state)
          true, 0, 3, "http://e/c?page=3"},
         {CKAN(1, "h:nextPage 'http://e/c?page=2' ;") CKAN(2, "h:nextPage 'http://e/c?page=3' ;")
              CKAN(3, "h:previousPage 'http://e/c?page=2' ;"),
-         false, 0, 3, NULL},
+         false, 0, 3, nullptr},
         {UDATA(1, "h:next <http://e/c?page=2&s=1> ;"), true, 1, 2, "http://e/c?page=2&s=1"},
         {UDATA(1, "h:next <http://e/c?page=2&s=1> ;")
              UDATA(2, "h:previous <http://e/c?page=1&s=1> ;"),
-         false, 0, 0, NULL},
+         false, 0, 0, nullptr},
         {TREE(1, TO(2)), true, 0, 0, "http://e/p2"},
-        {TREE(1, TO(2)) TREE(2, ""), false, 0, 0, NULL},
+        {TREE(1, TO(2)) TREE(2, ""), false, 0, 0, nullptr},
         {OWN("http://e/c", 1, "h:next <http://e/c?p=x> ;"), true, 1, 3, "http://e/c?p=x"},
         {OWN("http://e/c?p=x", 2, "h:next <http://e/c?p=y> ;"), true, 0, 3, "http://e/c?p=y"},
         {OWN("http://e/c?p=y", 3, ""), true, 0, 3, "http://e/c"},
         {OWN("http://e/c", 1, "h:next <http://e/c?p=x> ;")
              OWN("http://e/c?p=x", 2, "h:next <http://e/c?p=y> ;") OWN("http://e/c?p=y", 3, ""),
-         false, 0, 0, NULL},
+         false, 0, 0, nullptr},
         /* one page that is called otherwise than the first and last; a number alone */
         {"<http://e/c> a h:PagedCollection ; h:firstPage <http://e/c?page=1> ;"
          " h:lastPage <http://e/c?page=1> . " D(1),
-         false, 0, 0, NULL},
-        {"<http://e/c> a h:Collection ; h:totalItems 2 . " D(1), true, 0, 0, NULL},
-        {"<http://e/c> a h:Collection ; h:totalItems 1 . " D(1), false, 0, 0, NULL},
-        {"<urn:1> a c:Dataset, h:Collection ; h:totalItems 99 .", false, 0, 0, NULL},
+         false, 0, 0, nullptr},
+        {"<http://e/c> a h:Collection ; h:totalItems 2 . " D(1), true, 0, 0, nullptr},
+        {"<http://e/c> a h:Collection ; h:totalItems 1 . " D(1), false, 0, 0, nullptr},
+        {"<urn:1> a c:Dataset, h:Collection ; h:totalItems 99 .", false, 0, 0, nullptr},
         /* all pages under one name: that there are enough shows that they are all */
         {"<http://e/c> a h:PagedCollection ; h:totalItems 2 ; h:nextPage 'http://e/c?page=2' . " D(
              1) D(2),
-         false, 0, 0, NULL},
+         false, 0, 0, nullptr},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
@@ -327,5 +327,5 @@ int main(void)
         cmocka_unit_test(what_is_listed),
         cmocka_unit_test(pages_of_a_catalogue),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -28,7 +28,7 @@ static struct fc_rdf *read(const char *text)
     fc_rdf_snprintf(turtle, sizeof turtle, P "@prefix u: <%s> . @prefix o: <%s> . %s",
                     fc_dcat_origin(&us, names[0]), fc_dcat_origin(&others, names[1]), text);
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
-    if (fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(turtle), NULL, NULL, &fault) != FC_OK)
+    if (fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(turtle), nullptr, nullptr, &fault) != FC_OK)
         fail_msg("%s\n%u: %s", turtle, fault.line, fault.text);
     fc_rdf_sort(rdf);
     return rdf;
@@ -101,5 +101,5 @@ int main(void)
         cmocka_unit_test(what_was_here_stays_away),
         cmocka_unit_test(what_was_here_of_itself_stays),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

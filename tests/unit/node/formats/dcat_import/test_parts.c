@@ -26,7 +26,7 @@ enum { NAMELESS = 1, ALIKE = 2 }; /* distributions without an IRI; which all lea
 
 static struct fc_rdf *make(unsigned count, unsigned changed, int flags)
 {
-    char *text = NULL;
+    char *text = nullptr;
     size_t len;
     FILE *out = open_memstream(&text, &len);
     struct fc_rdf *rdf;
@@ -46,7 +46,7 @@ static struct fc_rdf *make(unsigned count, unsigned changed, int flags)
     }
     assert_int_equal(fclose(out), 0);
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
-    if (fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span(text, len), NULL, NULL, &fault) != FC_OK)
+    if (fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span(text, len), nullptr, nullptr, &fault) != FC_OK)
         fail_msg("%u: %s", fault.line, fault.text);
     fc_rdf_sort(rdf);
     free(text);
@@ -68,7 +68,7 @@ static enum fc_err keep(void *ctx, const char *iri, struct fc_span document)
     assert_true(given->count < GIVEN_MAX && document.len <= FC_CONTENT_BYTES_MAX);
     given->keys[given->count] = strdup(iri);
     given->documents[given->count++] = fc_span(fc_span_dup(document), document.len);
-    assert_int_equal(fc_document_read(document, &about, NULL), FC_OK);
+    assert_int_equal(fc_document_read(document, &about, nullptr), FC_OK);
     assert_string_equal(about.key, iri);
     fc_document_finish(&about);
     return FC_OK;
@@ -157,7 +157,7 @@ static void is_whole_again(int flags)
     struct fc_dcat_entry entry = {.key = fc_span_str(KEY),
                                   .content = given.documents[given.count - 1]};
     entry.participant.b[0] = 7;
-    const struct fc_contexts contexts = {NULL, get, &given, entry.participant};
+    const struct fc_contexts contexts = {nullptr, get, &given, entry.participant};
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
     assert_int_equal(fc_dcat_entry_describe(rdf, &entry, &contexts), FC_OK);
     fc_rdf_sort(rdf);
@@ -265,7 +265,7 @@ static void one_that_is_too_large_is_left_out(void **state)
     static const unsigned counts[] = {1, 0}; /* the dataset without the one, and not at all */
     (void)state;
     for (size_t i = 0; i < 2; i++) {
-        char *large = malloc(FC_CONTENT_BYTES_MAX + 1), *text = NULL;
+        char *large = malloc(FC_CONTENT_BYTES_MAX + 1), *text = nullptr;
         struct given given = {.count = 0};
         const struct fc_dcat_split how = {&given, count_given, count_fault};
         struct fc_rdf *rdf;
@@ -277,8 +277,8 @@ static void one_that_is_too_large_is_left_out(void **state)
                              " d:description '%s' .",
                              FC_DCAT, FC_DCT, ends[i], large) > 0);
         assert_int_equal(fc_rdf_create(&rdf), FC_OK);
-        assert_int_equal(fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(text), NULL, NULL, &fault),
-                         FC_OK);
+        assert_int_equal(
+            fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(text), nullptr, nullptr, &fault), FC_OK);
         fc_rdf_sort(rdf);
         assert_int_equal(fc_dcat_split(rdf, &how), FC_OK);
         assert_int_equal(given.count, counts[i]);
@@ -306,7 +306,7 @@ static struct given split_repetitive(bool in_license)
         if (!in_license || i == 0)
             assert_int_equal(fc_dcat_say_text(rdf, in_license ? "urn:l" : name,
                                               FC_DCT "description", fc_span(text, sizeof text),
-                                              NULL, NULL),
+                                              nullptr, nullptr),
                              FC_OK);
     }
     fc_rdf_sort(rdf);
@@ -335,5 +335,5 @@ int main(void)
         cmocka_unit_test(one_that_is_too_large_is_left_out),
         cmocka_unit_test(a_whole_dataset_is_bounded),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

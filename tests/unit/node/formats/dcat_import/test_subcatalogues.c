@@ -74,15 +74,15 @@ static void parts_of_a_catalogue_are_entries(void **state)
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct fc_catalogue catalogue = {.rdf = NULL};
+        struct fc_catalogue catalogue = {.rdf = nullptr};
         struct fc_error fault;
         struct given given = {.wanted = cases[i].wanted};
         const struct fc_dcat_split split = {&given, keep, no_fault};
         char text[1000] = PREFIXES;
         strcat(text, cases[i].text);
-        assert_int_equal(
-            fc_catalogue_add(&catalogue, "x.ttl", FC_RDF_TURTLE, fc_span_str(text), NULL, &fault),
-            FC_OK);
+        assert_int_equal(fc_catalogue_add(&catalogue, "x.ttl", FC_RDF_TURTLE, fc_span_str(text),
+                                          nullptr, &fault),
+                         FC_OK);
         assert_int_equal(fc_catalogue_close(&catalogue), FC_OK);
         assert_int_equal(fc_dcat_split(catalogue.rdf, &split), FC_OK);
         assert_string_equal(given.iris, cases[i].iris);
@@ -96,5 +96,5 @@ static void parts_of_a_catalogue_are_entries(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(parts_of_a_catalogue_are_entries)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -23,18 +23,18 @@
 /* Whether the document that the statements make is known by the entry's IRI. */
 static bool reads_so(const struct fc_rdf *rdf, fc_rdf_id entry)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     struct fc_json *json = fc_json_create();
     struct fc_document document;
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_rdf_json_context(json);
     fc_json_array(json, "@graph");
-    assert_int_equal(fc_rdf_json_nodes(json, rdf, entry, "b", NULL), FC_OK);
+    assert_int_equal(fc_rdf_json_nodes(json, rdf, entry, "b", nullptr), FC_OK);
     fc_json_end(json);
     fc_json_end(json);
     assert_int_equal(fc_json_write(json, &text), FC_OK);
     fc_json_destroy(json);
-    bool is = fc_document_read(fc_buf_span(&text), &document, NULL) == FC_OK &&
+    bool is = fc_document_read(fc_buf_span(&text), &document, nullptr) == FC_OK &&
               strcmp(document.key, (const char *)fc_rdf_term(rdf, entry).text.data) == 0 &&
               strcmp(document.media_type, FC_DCAT_DOCUMENT_TYPE) == 0 && document.id_bytes == 0;
     fc_document_finish(&document);
@@ -50,7 +50,7 @@ static bool is_subject(const char *iri, const char *rest, bool *reads)
     char text[2048];
     fc_rdf_snprintf(text, sizeof text, P "<%s> %s", iri, rest);
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
-    if (fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(text), NULL, NULL, &fault) != FC_OK)
+    if (fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(text), nullptr, nullptr, &fault) != FC_OK)
         fail_msg("%s: %s", text, fault.text);
     fc_rdf_sort(rdf);
     fc_rdf_id entry = fc_rdf_find_iri(rdf, iri);
@@ -128,5 +128,5 @@ int main(void)
         cmocka_unit_test(each_class_beside_each_offer),
         cmocka_unit_test(what_has_to_be_read),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

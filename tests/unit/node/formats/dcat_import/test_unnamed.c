@@ -41,12 +41,12 @@ static void note(void *ctx, const char *name, const char *text)
 
 static struct given split(const char *text)
 {
-    struct fc_catalogue catalogue = {.rdf = NULL};
-    struct fc_error fault = {0};
+    struct fc_catalogue catalogue = {.rdf = nullptr};
+    struct fc_error fault = {};
     struct given given = {.keys = ""};
     const struct fc_dcat_split split = {&given, keep, note};
     assert_int_equal(
-        fc_catalogue_add(&catalogue, "x.ttl", FC_RDF_TURTLE, fc_span_str(text), NULL, &fault),
+        fc_catalogue_add(&catalogue, "x.ttl", FC_RDF_TURTLE, fc_span_str(text), nullptr, &fault),
         FC_OK);
     assert_int_equal(fc_catalogue_close(&catalogue), FC_OK);
     assert_int_equal(fc_dcat_split(catalogue.rdf, &split), FC_OK);
@@ -109,7 +109,7 @@ static void each_has_its_own_name(void **state)
 /* Splits a dataset whose blank node links to itself by `loops` properties. */
 static struct given split_looped(int loops)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     fc_buf_text(&text, P "[ d:title 'a' ; d:spatial _:b ] .");
     for (int i = 0; i < loops; i++)
         fc_buf_format(&text, " _:b <urn:p%d> _:b .", i);
@@ -136,5 +136,5 @@ int main(void)
         cmocka_unit_test(each_has_its_own_name),
         cmocka_unit_test(a_looped_dataset_keeps_its_key),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

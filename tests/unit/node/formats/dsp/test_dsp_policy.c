@@ -60,7 +60,7 @@ static const char *joined(const char *const *parts)
     assert_ok(fc_buf_check(&text));
     return (const char *)text.data;
 }
-#define JOINED(...) joined((const char *const[]){__VA_ARGS__, NULL})
+#define JOINED(...) joined((const char *const[]){__VA_ARGS__, nullptr})
 
 static void expect(const char *document, const char *part)
 {
@@ -253,7 +253,7 @@ static void test_references(void **state)
 static void test_much_by_little(void **state)
 {
     (void)state;
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     char id[3] = "aa", next[3] = "ab";
     const char *head = "{\"@context\":" W3C ",\"@graph\":[" ENTRY("{\"@id\":\"_:aa\"}");
     fc_buf_append(&text, head, strlen(head));
@@ -297,12 +297,12 @@ static void test_depth(void **state)
 static void test_a_default_for_each(void **state)
 {
     (void)state;
-    struct fc_buf policy = {0}, text = {0};
+    struct fc_buf policy = {}, text = {};
     struct fc_error fault;
     assert_ok(fc_dsp_policy_default(fc_span_str(RULE("")), &policy, &fault));
     for (int i = 0; i < 3; i++) {
         struct fc_json *json = fc_json_create();
-        fc_json_object(json, NULL);
+        fc_json_object(json, nullptr);
         assert_ok(fc_dsp_policy_default_write(json, fc_buf_span(&policy),
                                               fc_span_str(i == 0 ? "urn:a" : "urn:b")));
         assert_ok(fc_json_write(json, &text));
@@ -326,7 +326,7 @@ static struct fc_json_value *published(const char *name)
     assert_non_null(file);
     size_t len = fread(text, 1, sizeof text, file);
     assert_int_equal(fclose(file), 0);
-    assert_ok(fc_json_parse(fc_span(text, len), &value, NULL));
+    assert_ok(fc_json_parse(fc_span(text, len), &value, nullptr));
     return value;
 }
 
@@ -337,12 +337,12 @@ static void test_the_protocols_words(void **state)
     const char *word;
     struct fc_json_value *odrl = published("odrl.jsonld");
     struct fc_json_value *all = published("dspace.jsonld");
-    for (void *at = NULL; (word = fc_json_next(fc_json_get(odrl, "@context"), &at, &value));) {
+    for (void *at = nullptr; (word = fc_json_next(fc_json_get(odrl, "@context"), &at, &value));) {
         const char *iri = JOINED(ODRL, word);
         assert_true(fc_dsp_form_is_taken(word));
         assert_string_equal(fc_dsp_form_word(iri), strcmp(word, "odrl") == 0 ? iri : word);
     }
-    for (void *at = NULL; (word = fc_json_next(fc_json_get(all, "@context"), &at, &value));)
+    for (void *at = nullptr; (word = fc_json_next(fc_json_get(all, "@context"), &at, &value));)
         assert_true(fc_dsp_form_is_taken(word));
     assert_string_equal(fc_dsp_form_word(ODRL "spatial"), ODRL "spatial");
     fc_json_free(odrl);
@@ -372,5 +372,5 @@ int main(void)
         cmocka_unit_test(test_a_default_for_each),
         cmocka_unit_test(test_the_protocols_words),
     };
-    return cmocka_run_group_tests(tests, NULL, finish);
+    return cmocka_run_group_tests(tests, nullptr, finish);
 }

@@ -18,7 +18,7 @@ static char *dataset_of(const char *document)
 {
     const struct fc_hash participant = {{1}};
     char *text = strdup(document), reason[FC_DSP_REASON_BYTES] = "";
-    struct fc_buf out = {0}, canonical = {0};
+    struct fc_buf out = {}, canonical = {};
     struct fc_dsp_offer offer;
     enum fc_dsp_outcome outcome;
     for (char *c = text; (c = strchr(c, '\''));)
@@ -30,7 +30,7 @@ static char *dataset_of(const char *document)
     offer.reason = reason;
     assert_int_equal(fc_dsp_dataset_write(&offer, fc_span_str(""), false, &out, &outcome), FC_OK);
     if (outcome == FC_DSP_DATASET)
-        assert_int_equal(fc_jcs_write(fc_buf_span(&out), &canonical, NULL), FC_OK);
+        assert_int_equal(fc_jcs_write(fc_buf_span(&out), &canonical, nullptr), FC_OK);
     else
         fc_buf_append(&canonical, reason, strlen(reason));
     fc_dsp_offer_finish(&offer);
@@ -166,9 +166,9 @@ static void a_failed_lookup_fails_the_dataset(void **state)
         "\"dcat:distribution\":[{\"dcat:accessService\":{\"@id\":\"https://a.example/\"}},"
         "{\"dcat:accessService\":{\"@id\":\"https://b.example/\"}}]}");
     unsigned lookups = 0;
-    const struct fc_dsp_entries entries = {fail_first_lookup, find_no_content, NULL, &lookups};
+    const struct fc_dsp_entries entries = {fail_first_lookup, find_no_content, nullptr, &lookups};
     const struct fc_hash owner = {{1}};
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     struct fc_dsp_offer offer;
     enum fc_dsp_outcome outcome;
     (void)state;
@@ -189,5 +189,5 @@ int main(void)
         cmocka_unit_test(test_other_vocabularies_use_the_description),
         cmocka_unit_test(a_failed_lookup_fails_the_dataset),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -32,7 +32,7 @@ static void ids_end_keys(void **state)
 {
     static const char *const keys[] = {"urn:uuid:1", "https://p.example/1", "did:web:p.example"};
     static const char *const others[] = {"my-asset", "MQ==:MQ==:MQ==", "ichub:asset:1", "1", "a b"};
-    struct fc_buf part = {0};
+    struct fc_buf part = {};
     (void)state;
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
         assert_true(fc_dsp_upstream_is_key(keys[i]));
@@ -48,10 +48,10 @@ static void a_document_says_by_what_it_is_known(void **state)
 {
     struct fc_document read;
     (void)state;
-    assert_int_equal(fc_document_read(fc_span_str(document), &read, NULL), FC_OK);
+    assert_int_equal(fc_document_read(fc_span_str(document), &read, nullptr), FC_OK);
     assert_string_equal(fc_dsp_upstream_id(read.about.node, fc_span_str(KEY)), "my asset");
     assert_null(fc_dsp_upstream_id(read.about.node, fc_span_str("urn:x")));
-    assert_null(fc_dsp_upstream_id(NULL, fc_span_str(KEY)));
+    assert_null(fc_dsp_upstream_id(nullptr, fc_span_str(KEY)));
     fc_document_finish(&read);
 }
 
@@ -66,7 +66,7 @@ static void it_is_offered_under_its_own_ids(void **state)
         "\"https://p.example/dsp/2025-1\"}}]}";
     struct fc_dsp_offer offer;
     struct fc_hash participant = {{1}};
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     enum fc_dsp_outcome outcome;
     char reason[FC_DSP_REASON_BYTES] = "";
     (void)state;
@@ -92,5 +92,5 @@ int main(void)
         cmocka_unit_test(a_document_says_by_what_it_is_known),
         cmocka_unit_test(it_is_offered_under_its_own_ids),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -138,11 +138,11 @@ static void test_nodes_that_belong_together(void **state)
 static void test_a_thicket(void **state)
 {
     enum { NODES = 1100 };
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     (void)state;
     fc_buf_append(&text, "[", 1);
     for (unsigned i = 0; i < 2 * NODES; i++) { /* subjects that lead to the first of a chain */
-        char *part = NULL;
+        char *part = nullptr;
         int len = asprintf(&part, "%s{\"@id\":\"u:%u\",\"u:t\":{\"@id\":\"u:%u\"}}", i ? "," : "",
                            i, i < NODES ? NODES : i + 1);
         assert_true(len > 0);
@@ -152,7 +152,7 @@ static void test_a_thicket(void **state)
     fc_buf_append(&text, "]", 1);
     struct fc_span document;
     struct fc_error said;
-    struct fc_buf hold = {0};
+    struct fc_buf hold = {};
     assert_int_equal(fc_documents_single(fc_buf_span(&text), &hold, &document, &said), FC_E_JSON);
     assert_non_null(strstr(said.text, "too often"));
     fc_buf_finish(&text);
@@ -193,7 +193,7 @@ static void test_encodings(void **state)
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct fc_buf bytes = {0}, lines = {0};
+        struct fc_buf bytes = {}, lines = {};
         fc_buf_append(&bytes, cases[i].mark, cases[i].mark_len);
         encode(cases[i].encoding, ONE, &bytes);
         fc_buf_append(&bytes, cases[i].end, cases[i].end_len);
@@ -207,7 +207,7 @@ static void test_encodings(void **state)
             "a.jsonl:1 {\"a\":1,\"b\":\"\u4e0a\"}\na.jsonl:2 {\"a\":\"\u010a\U0001f6b2\"}\n");
 
         struct fc_json_value *value;
-        assert_int_equal(fc_json_parse(fc_buf_span(&bytes), &value, NULL), FC_OK);
+        assert_int_equal(fc_json_parse(fc_buf_span(&bytes), &value, nullptr), FC_OK);
         assert_string_equal(fc_json_get_text(value, "a"), TEXT);
         fc_json_free(value);
         fc_buf_finish(&bytes);
@@ -224,7 +224,7 @@ static void test_long_lines(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof encodings / sizeof encodings[0]; i++)
         for (int len = AROUND - 16; len < AROUND; len++) {
-            struct fc_buf bytes = {0};
+            struct fc_buf bytes = {};
             snprintf(text, sizeof text, "{\"a\":\"%*s\"}\n{\"a\":2}\n", len, "x");
             snprintf(expected, sizeof expected, "a.jsonl:1 {\"a\":\"%*s\"}\na.jsonl:2 {\"a\":2}\n",
                      len, "x");
@@ -246,7 +246,7 @@ static void test_what_no_encoding_has(void **state)
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct fc_error said = {0};
+        struct fc_error said = {};
         struct fc_json_value *value;
         assert_int_equal(fc_json_parse(fc_span(cases[i].bytes, cases[i].len), &value, &said),
                          FC_E_JSON);
@@ -263,17 +263,17 @@ static void test_single(void **state)
     static const struct {
         const char *text, *document, *fault;
     } cases[] = {
-        {"\xef\xbb\xbf{\"a\":1}", "{\"a\":1}", NULL},
-        {"[ {\"a\":1} ]", "{\"a\":1}", NULL},
-        {"{\"a\":", "{\"a\":", NULL}, /* for whoever reads it to say */
-        {"[{\"a\":1},{\"a\":2}]", NULL, "contains 2 documents"},
-        {"{\"a\":1}{\"a\":2}", NULL, "contains 2 documents"},
-        {"[]", NULL, "0 documents"},
-        {"[{\"a\":1},]", NULL, "extra comma"},
+        {"\xef\xbb\xbf{\"a\":1}", "{\"a\":1}", nullptr},
+        {"[ {\"a\":1} ]", "{\"a\":1}", nullptr},
+        {"{\"a\":", "{\"a\":", nullptr}, /* for whoever reads it to say */
+        {"[{\"a\":1},{\"a\":2}]", nullptr, "contains 2 documents"},
+        {"{\"a\":1}{\"a\":2}", nullptr, "contains 2 documents"},
+        {"[]", nullptr, "0 documents"},
+        {"[{\"a\":1},]", nullptr, "extra comma"},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct fc_buf hold = {0};
+        struct fc_buf hold = {};
         struct fc_span document;
         struct fc_error said;
         enum fc_err err = fc_documents_single(fc_span_str(cases[i].text), &hold, &document, &said);
@@ -297,5 +297,5 @@ int main(void)
         cmocka_unit_test(test_what_no_encoding_has),
         cmocka_unit_test(test_single),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

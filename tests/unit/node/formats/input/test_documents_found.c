@@ -53,7 +53,7 @@ static void documents_are_found_in_order(void **state)
 {
     (void)state;
     char *dir = tempdir_create(), *deep = tempdir_path(dir, "b");
-    struct seen seen = {0};
+    struct seen seen = {};
     struct fc_documents documents = {.ctx = &seen, .each = take, .fault = fault};
     uint64_t skipped = 0;
     mkdir(deep, 0700);
@@ -82,7 +82,7 @@ static void documents_are_found_in_order(void **state)
         large[FC_CONTENT_BYTES_MAX + extra] = '\n';
         large[FC_CONTENT_BYTES_MAX + extra + 1] = '\0';
         write_file(dir, "large.ndjson", large);
-        seen = (struct seen){0};
+        seen = (struct seen){};
         assert_int_equal(fc_documents_read(&documents, dir, &skipped), FC_OK);
         assert_int_equal(seen.count, extra ? 0 : 2);
         assert_int_equal(seen.faults, extra ? 2 : 0);
@@ -97,5 +97,5 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(documents_are_found_in_order),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -49,5 +49,5 @@ int main(void)
         cmocka_unit_test(elements_are_taken_as_they_stand),
         cmocka_unit_test(values_have_an_end),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

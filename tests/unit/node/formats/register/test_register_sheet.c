@@ -28,21 +28,21 @@ static int clear(void **state)
 {
     (void)state;
     fc_register_sheet_finish(&sheet);
-    sheet = (struct fc_register_sheet){0};
+    sheet = (struct fc_register_sheet){};
     problems[0] = '\0';
     return 0;
 }
 
 static enum fc_err read_with(struct fc_span bytes, struct fc_register_sheet_options options)
 {
-    clear(NULL);
+    clear(nullptr);
     options.problem = note;
     return fc_register_sheet_read(&sheet, bytes, &options);
 }
 
 static enum fc_err read_csv(const char *text)
 {
-    return read_with(fc_span_str(text), (struct fc_register_sheet_options){0});
+    return read_with(fc_span_str(text), (struct fc_register_sheet_options){});
 }
 
 static void expect(const char *text, const char *wanted)
@@ -191,7 +191,7 @@ static void nothing_is_dropped_silently(void **state)
 static void limits_fail_their_row(void **state)
 {
     (void)state;
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     fc_buf_format(&text, HEADINGS ",scope,offers" VALID ",%0*d," VALID ",,",
                   FC_REGISTER_TEXT_BYTES_MAX + 1, 0);
     for (int i = 0; i <= FC_REGISTER_OFFERS_MAX; i++)
@@ -213,12 +213,12 @@ static void a_written_sheet_is_read_back(void **state)
                                         .offer_count = 2};
     for (int is_csv = 0; is_csv < 2; is_csv++) {
         struct fc_table_writer writer = {.separator = is_csv ? ',' : 0};
-        struct fc_buf file = {0};
+        struct fc_buf file = {};
         fc_register_sheet_write_headings(&writer);
         assert_int_equal(fc_register_sheet_write_row(&writer, &row, "Acme"), FC_OK);
         assert_int_equal(fc_table_writer_end(&writer, FC_REGISTER_COLUMNS, &file), FC_OK);
         assert_true(!is_csv || fc_span_contains(fc_buf_span(&file), ",'=1+1,"));
-        assert_int_equal(read_with(fc_buf_span(&file), (struct fc_register_sheet_options){0}),
+        assert_int_equal(read_with(fc_buf_span(&file), (struct fc_register_sheet_options){}),
                          FC_OK);
         assert_string_equal(problems, "");
         const struct fc_register_row *read = &sheet.lines[0].row;
@@ -246,5 +246,5 @@ int main(void)
         cmocka_unit_test_teardown(limits_fail_their_row, clear),
         cmocka_unit_test_teardown(a_written_sheet_is_read_back, clear),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

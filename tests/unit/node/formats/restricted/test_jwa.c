@@ -26,7 +26,7 @@ static void assert_hex(const uint8_t *bytes, const char *expected)
 
 static size_t from_base64url(const char *text, uint8_t *out)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     assert_int_equal(fc_base64url_decode(fc_span_str(text), &bytes), FC_OK);
     size_t len = bytes.len;
     memcpy(out, bytes.data, len);
@@ -38,7 +38,7 @@ static void rfc_3394_section_4_6(void **state)
 {
     (void)state;
     struct fc_jwa_key kek, key, back;
-    struct fc_jwa_wrapped wrapped[3] = {0};
+    struct fc_jwa_wrapped wrapped[3] = {};
     from_hex("000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f", kek.b);
     from_hex("00112233445566778899aabbccddeeff000102030405060708090a0b0c0d0e0f", key.b);
     assert_int_equal(fc_jwa_wrap(kek.b, &key, &wrapped[2]), FC_OK);
@@ -133,14 +133,14 @@ static void rfc_8037_appendix_a_6(void **state)
     (void)state;
     const char *bob = "{\"kty\":\"OKP\",\"crv\":\"X25519\",\"kid\":\"Bob\","
                       "\"x\":\"3p7bfXt9wbTTW2HC7OQ1Nz-DQ8hbeGdNrfx-FG-IK08\"}";
-    struct fc_arena arena = {0};
-    struct fc_buf epk = {0};
+    struct fc_arena arena = {};
+    struct fc_buf epk = {};
     struct fc_error fault;
     const struct fc_json_view *jwk;
     struct fc_key key;
     struct fc_box_key ephemeral;
     struct fc_jwa_key shared;
-    assert_int_equal(fc_json_view_read(&arena, fc_span_str(bob), NULL, &jwk, &fault), FC_OK);
+    assert_int_equal(fc_json_view_read(&arena, fc_span_str(bob), nullptr, &jwk, &fault), FC_OK);
     assert_true(fc_jwk_x25519_read(jwk, &key));
     from_hex(alice_secret, ephemeral.b);
     assert_int_equal(fc_jwa_agree(&ephemeral, &key, &shared), FC_OK);
@@ -191,5 +191,5 @@ int main(void)
         cmocka_unit_test(rfc_8037_appendix_a_6),
         cmocka_unit_test(points_of_low_order_are_refused_in_every_encoding),
     };
-    return fc_crypto_init() != FC_OK || cmocka_run_group_tests(tests, NULL, NULL);
+    return fc_crypto_init() != FC_OK || cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -19,7 +19,8 @@ static int set_up(void **state)
 {
     (void)state;
     example_init(&e);
-    return example_seal_group(&e, &group_text, NULL) || example_seal_offer(&e, &offer_text, NULL);
+    return example_seal_group(&e, &group_text, nullptr) ||
+           example_seal_offer(&e, &offer_text, nullptr);
 }
 
 static int tear_down(void **state)
@@ -94,7 +95,7 @@ static enum fc_err recover_as(const struct fc_box_key *key, struct fc_span text)
 
 static json_t *load(const struct fc_buf *text)
 {
-    json_t *json = json_loadb((const char *)text->data, text->len, 0, NULL);
+    json_t *json = json_loadb((const char *)text->data, text->len, 0, nullptr);
     assert_non_null(json);
     return json;
 }
@@ -147,10 +148,10 @@ static void unusable_reading_keys_are_refused(void **state)
     static const char *const changes[][2] = {
         {"id", "urn:x"}, {"kty", "EC"}, {"crv", "Ed25519"},
         {"x", "AQ"},     {"d", "AQ"},   {"x", "AQAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"}};
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     struct fc_key key;
     assert_int_equal(fc_reading_key_entry_write(&e.members[0].reading_key, &text), FC_OK);
-    assert_int_equal(fc_reading_key_entry_parse(fc_buf_span(&text), &key, NULL), FC_OK);
+    assert_int_equal(fc_reading_key_entry_parse(fc_buf_span(&text), &key, nullptr), FC_OK);
     assert_true(fc_key_eq(&key, &e.members[0].reading_key));
     for (size_t i = 0; i < sizeof changes / sizeof *changes; i++) {
         struct fc_span changed = with_member(&text, changes[i][0], json_string(changes[i][1]));
@@ -174,7 +175,7 @@ static void members_get_the_keys_and_the_provider_gets_everything(void **state)
     assert_int_equal(recover_as(&e.provider, text), FC_OK);
     assert_int_equal(recover_as(&e.readers[0], text), FC_E_DENIED);
 
-    e.members[1].reading_key = (struct fc_key){0};
+    e.members[1].reading_key = (struct fc_key){};
     assert_int_equal(seal_group(), FC_OK);
     assert_int_equal(open_group_as(&e.readers[1], fc_buf_span(&out)), FC_E_DENIED);
     e.group.member_count = 0;
@@ -196,7 +197,7 @@ static void decrypt_group(struct fc_buf *plain)
 static void a_reader_sees_no_name_member_or_naming_secret(void **state)
 {
     (void)state;
-    struct fc_buf plain = {0};
+    struct fc_buf plain = {};
     decrypt_group(&plain);
     assert_non_null(memmem(plain.data, plain.len, e.keys, sizeof e.keys));
     assert_null(memmem(plain.data, plain.len, e.group.name, strlen(e.group.name)));
@@ -209,7 +210,7 @@ static void a_reader_sees_no_name_member_or_naming_secret(void **state)
 static void the_provider_does_not_recover_keys_that_a_reader_put_in(void **state)
 {
     (void)state;
-    struct fc_buf plain = {0};
+    struct fc_buf plain = {};
     struct fc_jwe_secrets secrets;
     struct fc_key provider = fc_box_key_public(&e.provider);
     decrypt_group(&plain);
@@ -239,7 +240,7 @@ static void a_group_shows_only_an_upper_bound_of_its_size(void **state)
 {
     (void)state;
     struct fc_restricted_member members[16];
-    struct fc_group_key keys[16] = {0};
+    struct fc_group_key keys[16] = {};
     for (size_t i = 0; i < 16; i++)
         members[i] = e.members[0]; /* one key for all must not show either */
     e.group = (struct fc_restricted_group){keys, 16, .members = members, .member_count = 15};
@@ -284,7 +285,7 @@ static void the_largest_group_fits_an_entry(void **state)
 
 static size_t sealed_size(size_t document_bytes)
 {
-    static const uint8_t document[FC_RESTRICTED_DOCUMENT_BYTES_MAX] = {0};
+    static const uint8_t document[FC_RESTRICTED_DOCUMENT_BYTES_MAX] = {};
     e.offer.document = fc_span(document, document_bytes);
     assert_int_equal(seal_offer(), FC_OK);
     assert_int_equal(open_offer(fc_buf_span(&out)), FC_OK);
@@ -322,11 +323,11 @@ static void an_offer_finds_its_key_among_a_thousand(void **state)
     keys[999] = e.keys[0];
     assert_int_equal(fc_restricted_offer_find_key(text, &e.offer_place, keys, 999, &index),
                      FC_E_DENIED);
-    assert_int_equal(fc_restricted_offer_open(text, &e.offer_place, NULL, 0, &opened, NULL),
+    assert_int_equal(fc_restricted_offer_open(text, &e.offer_place, nullptr, 0, &opened, nullptr),
                      FC_E_DENIED);
     assert_int_equal(fc_restricted_offer_find_key(text, &e.offer_place, keys, 1000, &index), FC_OK);
     assert_int_equal(index, 999);
-    assert_int_equal(fc_restricted_offer_open(text, &e.offer_place, keys, 1000, &opened, NULL),
+    assert_int_equal(fc_restricted_offer_open(text, &e.offer_place, keys, 1000, &opened, nullptr),
                      FC_OK);
     assert_int_equal(opened.key_index, 999);
     fc_restricted_opened_finish(&opened);
@@ -381,12 +382,12 @@ static void check_fields(const struct fc_buf *text, json_t *other,
         json_t *swapped = json_incref(json_object_get(other, names[i]));
         assert_int_not_equal(open(with_member(text, names[i], swapped)), FC_OK);
         assert_int_not_equal(open(with_member(text, names[i], json_string(""))), FC_OK);
-        assert_int_equal(open(with_member(text, names[i], NULL)), FC_E_FORMAT);
+        assert_int_equal(open(with_member(text, names[i], nullptr)), FC_E_FORMAT);
         assert_int_equal(open(with_member(text, names[i], json_array())), FC_E_FORMAT);
         assert_int_equal(open(with_member(text, names[i], json_pack("[i]", 1))), FC_E_FORMAT);
         assert_int_equal(open(with_member(text, extras[i], json_string(""))), FC_E_FORMAT);
     }
-    assert_int_equal(open(with_member(text, "id", NULL)), FC_E_FORMAT);
+    assert_int_equal(open(with_member(text, "id", nullptr)), FC_E_FORMAT);
     json_t *named = load(text);
     json_object_set_new(json_array_get(json_object_get(named, "recipients"), 0), "header",
                         json_object());
@@ -438,7 +439,7 @@ static void every_changed_byte_and_every_cut_is_an_error(void **state)
 static void a_content_key_other_than_the_header_names_is_refused(void **state)
 {
     (void)state;
-    struct fc_buf plain = {0};
+    struct fc_buf plain = {};
     struct fc_jwe_secrets secrets;
     decrypt_group(&plain);
     fc_jwe_secrets_derive(e.seed.b, fc_buf_span(&plain), &secrets);
@@ -453,7 +454,7 @@ static void a_content_key_other_than_the_header_names_is_refused(void **state)
 static struct fc_span forge_offer(const char *find, size_t offset, const char *replacement)
 {
     struct fc_jwe jwe;
-    struct fc_buf plain = {0};
+    struct fc_buf plain = {};
     struct fc_jwe_secrets secrets;
     assert_int_equal(fc_jwe_parse(fc_buf_span(&offer_text), FC_JWE_A256KW, 1, &jwe), FC_OK);
     assert_int_equal(fc_jwe_decrypt(&jwe, e.keys[0].wrap, &plain), FC_OK);
@@ -506,5 +507,5 @@ int main(void)
         TEST(a_content_key_other_than_the_header_names_is_refused),
         TEST(an_offer_holds_only_what_an_entry_could),
     };
-    return fc_crypto_init() != FC_OK || cmocka_run_group_tests(tests, NULL, NULL);
+    return fc_crypto_init() != FC_OK || cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -27,13 +27,13 @@ static json_t *take_text(struct fc_buf *buf)
 
 static json_t *group_vector(const struct example *e)
 {
-    struct fc_buf entry = {0};
+    struct fc_buf entry = {};
     json_t *members = json_array();
     for (size_t i = 0; i < e->group.member_count; i++)
         json_array_append_new(members,
                               json_pack("{s:o,s:o}", "participant", HEX(e->members[i].participant),
                                         "reading_key", HEX(e->members[i].reading_key)));
-    assert_int_equal(example_seal_group(e, &entry, NULL), FC_OK);
+    assert_int_equal(example_seal_group(e, &entry, nullptr), FC_OK);
     return json_pack("{s:s,s:[o,o],s:o,s:s,s:o}", "name", e->group.name, "keys", HEX(e->keys[0]),
                      HEX(e->keys[1]), "members", members, "entry_key", e->group_id.text, "entry",
                      take_text(&entry));
@@ -41,8 +41,8 @@ static json_t *group_vector(const struct example *e)
 
 static json_t *offer_vector(const struct example *e)
 {
-    struct fc_buf entry = {0};
-    assert_int_equal(example_seal_offer(e, &entry, NULL), FC_OK);
+    struct fc_buf entry = {};
+    assert_int_equal(example_seal_offer(e, &entry, nullptr), FC_OK);
     return json_pack("{s:o,s:o,s:i,s:o,s:s,s:o}", "key", text_of(e->offer.key), "media_type",
                      text_of(e->offer.media_type), "status", (int)e->offer.status, "document",
                      text_of(e->offer.document), "entry_key", e->offer_id.text, "entry",
@@ -53,7 +53,7 @@ static void the_format_is_frozen(void **state)
 {
     (void)state;
     struct example e;
-    struct fc_buf entry = {0};
+    struct fc_buf entry = {};
     example_init(&e);
     assert_int_equal(fc_reading_key_entry_write(&e.members[0].reading_key, &entry), FC_OK);
     json_t *vectors =
@@ -80,14 +80,14 @@ static void we_open_what_jose_writes(void **state)
     struct fc_restricted_opened opened;
     struct fc_key key;
     json_t *written =
-        json_load_file(FEDCAT_SOURCE_DIR "/tests/vectors/restricted_jose.json", 0, NULL);
+        json_load_file(FEDCAT_SOURCE_DIR "/tests/vectors/restricted_jose.json", 0, nullptr);
     example_init(&e);
-    assert_int_equal(fc_reading_key_entry_parse(member(written, "reading_key_entry"), &key, NULL),
-                     FC_OK);
+    assert_int_equal(
+        fc_reading_key_entry_parse(member(written, "reading_key_entry"), &key, nullptr), FC_OK);
     assert_true(fc_key_eq(&key, &e.members[0].reading_key));
 
     assert_int_equal(fc_restricted_group_recover(member(written, "group"), &e.group_place,
-                                                 &e.provider, &group, NULL),
+                                                 &e.provider, &group, nullptr),
                      FC_OK);
     assert_string_equal(group.name, e.group.name);
     assert_int_equal(group.member_count, e.group.member_count);
@@ -95,10 +95,10 @@ static void we_open_what_jose_writes(void **state)
     fc_restricted_group_finish(&group);
 
     assert_int_equal(fc_restricted_group_open(member(written, "group"), &e.group_place,
-                                              &e.readers[1], &group, NULL),
+                                              &e.readers[1], &group, nullptr),
                      FC_OK);
     assert_int_equal(fc_restricted_offer_open(member(written, "offer"), &e.offer_place, group.keys,
-                                              group.key_count, &opened, NULL),
+                                              group.key_count, &opened, nullptr),
                      FC_OK);
     assert_int_equal(opened.key_index, 1);
     assert_true(fc_span_eq(opened.offer.key, e.offer.key));
@@ -112,7 +112,7 @@ static void we_open_what_jose_writes(void **state)
     json_object_foreach(refused, name, text)
     {
         if (fc_restricted_offer_open(member(refused, name), &e.offer_place, e.keys, 2, &opened,
-                                     NULL) == FC_OK)
+                                     nullptr) == FC_OK)
             fail_msg("opened an offer with %s", name);
     }
     json_decref(written);
@@ -124,5 +124,5 @@ int main(void)
         cmocka_unit_test(the_format_is_frozen),
         cmocka_unit_test(we_open_what_jose_writes),
     };
-    return fc_crypto_init() != FC_OK || cmocka_run_group_tests(tests, NULL, NULL);
+    return fc_crypto_init() != FC_OK || cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -33,9 +33,9 @@ static inline enum fc_err fake_lookup(void *ctx, const char *query, uint32_t lim
                                       struct fc_sentence_found *found)
 {
     static const char *const matches[] = {"gpu:h100", "gpu:a100",     "gpu:l4",
-                                          "gpu:l40s", "gpu:rtx-4090", NULL};
+                                          "gpu:l40s", "gpu:rtx-4090", nullptr};
     static const char *const machines[] = {"name:\"m5.xlarge\" vcpu:stated",
-                                           "name:\"a2\" vcpu:stated", NULL};
+                                           "name:\"a2\" vcpu:stated", nullptr};
     struct fake_catalogue *catalogue = ctx;
     const struct fc_span text = fc_span_str(query);
     if (++catalogue->lookups == catalogue->failing_lookup)
@@ -77,9 +77,9 @@ static inline bool loses_unknown_word(struct fc_span text, const struct fc_sente
 static inline bool changes_when_read_again(const char *language, const char *query)
 {
     struct fc_sentence again;
-    const bool changes = fake_interpret(&(struct fake_catalogue){0}, language, fc_span_str(query),
-                                        &again) != FC_OK ||
-                         (again.is_read && strcmp(again.query, query) != 0);
+    const bool changes =
+        fake_interpret(&(struct fake_catalogue){}, language, fc_span_str(query), &again) != FC_OK ||
+        (again.is_read && strcmp(again.query, query) != 0);
     fc_sentence_finish(&again);
     return changes;
 }
@@ -95,20 +95,20 @@ static inline const char *fault_of_reading(const char *language, struct fc_span 
     if (fc_query_parse(&query, fc_span_str(sentence->query), &note) != FC_OK)
         return "its query cannot be parsed";
     if (fc_sentence_has(sentence, FC_PART_VERBATIM))
-        return NULL;
+        return nullptr;
     if (note.text[0])
         return "its query has a note";
     if (changes_when_read_again(language, sentence->query))
         return "its query changes when it is read again";
-    return NULL;
+    return nullptr;
 }
 
 /* Returns the property that a reading breaks, or NULL. What was typed as syntax may have a note. */
 static inline const char *broken_property(const char *language, struct fc_span text)
 {
-    struct fake_catalogue catalogue = {0};
+    struct fake_catalogue catalogue = {};
     struct fc_sentence sentence;
-    const char *broken = NULL;
+    const char *broken = nullptr;
     if (fake_interpret(&catalogue, language, text, &sentence) != FC_OK)
         broken = "it fails";
     else if (catalogue.lookups > FC_SENTENCE_LOOKUPS_MAX)

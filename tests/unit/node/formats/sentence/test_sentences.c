@@ -59,8 +59,8 @@ static void each_sentence_has_its_reading(void **state)
     (void)state;
     for (size_t i = 0; i < case_count; i++) {
         struct fc_sentence sentence;
-        struct fc_buf reading = {0};
-        assert_int_equal(fake_interpret(&(struct fake_catalogue){0}, cases[i].language,
+        struct fc_buf reading = {};
+        assert_int_equal(fake_interpret(&(struct fake_catalogue){}, cases[i].language,
                                         fc_span_str(cases[i].text), &sentence),
                          FC_OK);
         describe(cases[i].text, &sentence, &reading);
@@ -83,7 +83,7 @@ static const struct fc_sentence_part *part_with(const struct fc_sentence *senten
         if (strcmp(sentence->parts[i].query, query) == 0)
             return &sentence->parts[i];
     fail_msg("no part \"%s\" in: %s", query, sentence->query);
-    return NULL;
+    return nullptr;
 }
 
 static void parts_name_their_words_and_a_second_reading(void **state)
@@ -91,8 +91,8 @@ static void parts_name_their_words_and_a_second_reading(void **state)
     static const char text[] = "16 GB server in Germany, ISO 27001, US provider";
     struct fc_sentence sentence;
     (void)state;
-    assert_int_equal(
-        fake_interpret(&(struct fake_catalogue){0}, "en", fc_span_str(text), &sentence), FC_OK);
+    assert_int_equal(fake_interpret(&(struct fake_catalogue){}, "en", fc_span_str(text), &sentence),
+                     FC_OK);
     const struct fc_sentence_part *place = part_with(&sentence, "hosting-only:DE");
     assert_int_equal(place->at, strlen("16 GB server "));
     assert_int_equal(place->len, strlen("in Germany"));
@@ -111,7 +111,7 @@ static void filters_beside_the_text_count_like_typed_ones(void **state)
                                           .language = "",
                                           .filters = fc_span_str("vcpu:>=4 sort:-ram currency:CHF"),
                                           .lookup = fake_lookup,
-                                          .ctx = &(struct fake_catalogue){0}};
+                                          .ctx = &(struct fake_catalogue){}};
     (void)state;
     assert_int_equal(fc_interpret(&request, &sentence), FC_OK);
     assert_string_equal(sentence.query, "");
@@ -131,7 +131,7 @@ static void lookups_are_few_and_their_errors_count(void **state)
     static const char *const plain[] = {"hospital beds", "population of Berlin in 2020", "Hetzner",
                                         ""};
     struct fc_sentence sentence;
-    struct fake_catalogue catalogue = {0};
+    struct fake_catalogue catalogue = {};
     (void)state;
     for (size_t i = 0; i < sizeof plain / sizeof plain[0]; i++) {
         assert_int_equal(fake_interpret(&catalogue, "en", fc_span_str(plain[i]), &sentence), FC_OK);
@@ -151,13 +151,13 @@ static void lookups_are_few_and_their_errors_count(void **state)
 
 static void too_long_a_text_is_searched_as_words(void **state)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     struct fc_sentence sentence;
     (void)state;
     for (int i = 1; i <= FC_SENTENCE_PARTS_MAX + 1; i++)
         fc_buf_format(&text, "%d vCPU ", i);
     assert_int_equal(
-        fake_interpret(&(struct fake_catalogue){0}, "en", fc_buf_span(&text), &sentence), FC_OK);
+        fake_interpret(&(struct fake_catalogue){}, "en", fc_buf_span(&text), &sentence), FC_OK);
     assert_false(sentence.is_read);
     fc_buf_finish(&text);
 }
@@ -166,16 +166,16 @@ static void too_long_a_text_is_searched_as_words(void **state)
  * them, because some of the sets are held out. */
 static unsigned count_read_queries(const char *path, unsigned *total)
 {
-    char *line = NULL;
+    char *line = nullptr;
     size_t capacity = 0;
     unsigned count = 0;
     FILE *file = fopen(path, "r");
     assert_non_null(file);
     while (getline(&line, &capacity, file) > 0) {
-        struct fc_json_value *query = NULL;
+        struct fc_json_value *query = nullptr;
         struct fc_sentence sentence;
-        assert_int_equal(fc_json_parse(fc_span_str(line), &query, NULL), FC_OK);
-        assert_int_equal(fake_interpret(&(struct fake_catalogue){0},
+        assert_int_equal(fc_json_parse(fc_span_str(line), &query, nullptr), FC_OK);
+        assert_int_equal(fake_interpret(&(struct fake_catalogue){},
                                         fc_json_get_text(query, "language"),
                                         fc_span_str(fc_json_get_text(query, "text")), &sentence),
                          FC_OK);
@@ -194,7 +194,8 @@ static void no_search_for_datasets_is_read(void **state)
     glob_t files;
     unsigned total = 0;
     (void)state;
-    assert_int_equal(glob(FEDCAT_SOURCE_DIR "/tests/bench/catalogues/*.jsonl", 0, NULL, &files), 0);
+    assert_int_equal(glob(FEDCAT_SOURCE_DIR "/tests/bench/catalogues/*.jsonl", 0, nullptr, &files),
+                     0);
     for (size_t i = 0; i < files.gl_pathc; i++)
         assert_int_equal(count_read_queries(files.gl_pathv[i], &total), 0);
     assert_true(total > 400);
@@ -225,7 +226,7 @@ static void mixed_sentences_keep_the_properties(void **state)
     unsigned wrong = 0;
     (void)state;
     for (int round = 0; round < 4000; round++) {
-        struct fc_buf text = {0};
+        struct fc_buf text = {};
         for (size_t pieces = 1 + draw(&seed, 5); pieces > 0; pieces--)
             append_words(&seed, &text);
         const char *broken =
@@ -248,5 +249,5 @@ int main(void)
         cmocka_unit_test(no_search_for_datasets_is_read),
         cmocka_unit_test(mixed_sentences_keep_the_properties),
     };
-    return cmocka_run_group_tests(tests, load_cases, NULL);
+    return cmocka_run_group_tests(tests, load_cases, nullptr);
 }

@@ -28,8 +28,8 @@ static void hold(const char *new_key, struct fc_span bytes)
 {
     free(key);
     free(document);
-    key = new_key ? strdup(new_key) : NULL;
-    document = new_key ? (char *)fc_span_dup(bytes) : NULL;
+    key = new_key ? strdup(new_key) : nullptr;
+    document = new_key ? (char *)fc_span_dup(bytes) : nullptr;
 }
 
 static enum fc_err current(void *ctx, const char *wanted, struct fc_buf *out)
@@ -71,7 +71,7 @@ static void on_problem(void *ctx, const struct fc_sheet_problem *problem)
 
 static const char *read_bytes(struct fc_span bytes)
 {
-    const struct fc_sheet_sink sink = {NULL, current, on_offer, on_problem, entries, NULL};
+    const struct fc_sheet_sink sink = {nullptr, current, on_offer, on_problem, entries, nullptr};
     log_text[0] = '\0';
     if (fc_sheet_read(bytes, &(struct fc_sheet_options){.publisher = "Town", .participant = &town},
                       &sink) != FC_OK)
@@ -84,7 +84,7 @@ static const char *read_bytes(struct fc_span bytes)
 static int clear(void **state)
 {
     (void)state;
-    hold(NULL, fc_span_str(""));
+    hold(nullptr, fc_span_str(""));
     return 0;
 }
 
@@ -221,8 +221,8 @@ static void import_formatted(const char *heading, const char *format)
         {"xl/st.xml", fc_span_str(styles)},
         {"xl/s.xml", fc_span_str(cells)},
     };
-    struct fc_buf zip = {0};
-    clear(NULL);
+    struct fc_buf zip = {};
+    clear(nullptr);
     assert_int_equal(fc_package_write(parts, 4, &zip), FC_OK);
     assert_non_null(strstr(read_bytes(fc_buf_span(&zip)), "added"));
     fc_buf_finish(&zip);
@@ -239,7 +239,7 @@ static void number_formats_give_currencies_and_units(void **state)
     assert_null(strstr(document, "EUR"));
     import_formatted("Size", "0.0 \"MB\"");
     HAS("2000000");
-    clear(NULL);
+    clear(nullptr);
     const struct fc_package_part ods[] = {
         {"mimetype", fc_span_str("application/vnd.oasis.opendocument.spreadsheet")},
         {"content.xml",
@@ -248,7 +248,7 @@ static void number_formats_give_currencies_and_units(void **state)
                      "<table-cell office:value-type='currency' office:currency='CZK' "
                      "office:value='2'/></table-row></table>")},
     };
-    struct fc_buf zip = {0};
+    struct fc_buf zip = {};
     assert_int_equal(fc_package_write(ods, 2, &zip), FC_OK);
     assert_non_null(strstr(read_bytes(fc_buf_span(&zip)), "added"));
     HAS("CZK");
@@ -337,7 +337,7 @@ static void an_export_imports_unchanged(void **state)
 {
     (void)state;
     for (int round = 0; round < 400; round++) {
-        struct fc_buf entry = {0}, sheet = {0};
+        struct fc_buf entry = {}, sheet = {};
         struct fc_sheet_export *export;
         put(&entry, "{\"@graph\":[{\"@id\":\"urn:a\",\"@type\":\"http://www.w3.org/ns/dcat#");
         put(&entry, (const char *[]){"Dataset\"", "DataService\"", "Resource\""}[draw(3)]);
@@ -352,7 +352,7 @@ static void an_export_imports_unchanged(void **state)
         assert_int_equal(fc_sheet_export_write(export, language, &sheet), FC_OK);
         if (strcmp(read_bytes(fc_buf_span(&sheet)), "unchanged") != 0)
             fail_msg("round %d: %s", round, log_text);
-        clear(NULL);
+        clear(nullptr);
         if (strcmp(read_bytes(fc_buf_span(&sheet)), "outdated:2 skipped") != 0)
             fail_msg("round %d, after a deletion: %s", round, log_text);
         fc_sheet_export_destroy(export);
@@ -374,7 +374,7 @@ static void export_in(const char *language, struct fc_buf *sheet)
 
 static void a_local_export_imports_unchanged(void **state)
 {
-    struct fc_buf sheet = {0};
+    struct fc_buf sheet = {};
     (void)state;
     for (int i = 1; i < FC_HEADING_LANGUAGES; i++) {
         const char *language = fc_heading_language_tag(i);
@@ -393,7 +393,7 @@ static void a_local_export_imports_unchanged(void **state)
         assert_string_equal(read_bytes(fc_buf_span(&sheet)), "unchanged");
         IMPORTS("ID;Version\nurn:a;2\n", "changed Version");
         assert_string_equal(read_bytes(fc_buf_span(&sheet)), "outdated:2 skipped");
-        clear(NULL);
+        clear(nullptr);
         assert_string_equal(read_bytes(fc_buf_span(&sheet)), "outdated:2 skipped");
     }
     /* A text that looks like a translation must not be taken for one. */
@@ -401,7 +401,7 @@ static void a_local_export_imports_unchanged(void **state)
                               "{\"@id\":\"" FC_SHEET_THEMES "ENVI\"}]}"));
     export_in("de", &sheet);
     assert_string_equal(read_bytes(fc_buf_span(&sheet)), "unchanged");
-    clear(NULL);
+    clear(nullptr);
     assert_string_equal(read_bytes(fc_buf_span(&sheet)), "outdated:2 skipped");
     fc_buf_finish(&sheet);
 }
@@ -410,7 +410,7 @@ static void a_local_export_of_a_service_imports_unchanged(void **state)
 {
     static const char *const statuses[] = {"retired", "withdrawn", "obsolete", "deprecated",
                                            "discontinued"};
-    struct fc_buf sheet = {0};
+    struct fc_buf sheet = {};
     char csv[600];
     (void)state;
     for (size_t round = 0; round < (size_t)5 * FC_HEADING_LANGUAGES; round++) {
@@ -426,7 +426,7 @@ static void a_local_export_of_a_service_imports_unchanged(void **state)
         assert_string_equal(read_bytes(fc_buf_span(&sheet)), "unchanged");
         IMPORTS("ID;Headquarters\nurn:a;FR\n", "changed Headquarters");
         assert_string_equal(read_bytes(fc_buf_span(&sheet)), "outdated:2 skipped");
-        clear(NULL);
+        clear(nullptr);
         assert_string_equal(read_bytes(fc_buf_span(&sheet)), "outdated:2 skipped");
     }
     fc_buf_finish(&sheet);
@@ -439,7 +439,7 @@ static void any_cell_of_a_service_survives_an_export(void **state)
         "ISO 27001", " (", ")",  ", ", "; ", " und ", "DE",    "none",  "until ",
         "2030",      "/",  "5",  " €", ": ", " + ",   "month", " once", "auf Anfrage",
         "Inc.",      "–",  "\n", " ",  "-",  "|",     "Łódź",  "\"\"",  "www.a.example"};
-    struct fc_buf csv = {0}, sheet = {0};
+    struct fc_buf csv = {}, sheet = {};
     char heading[FC_HEADING_BYTES];
     (void)state;
     for (int round = 0; round < 6000; round++) {
@@ -451,7 +451,7 @@ static void any_cell_of_a_service_survives_an_export(void **state)
         for (unsigned len = 1 + draw(7); len-- > 0;)
             put(&csv, pieces[draw(sizeof pieces / sizeof pieces[0])]);
         put(&csv, "\"\n");
-        clear(NULL);
+        clear(nullptr);
         if (!strstr(read_bytes(fc_buf_span(&csv)), "added"))
             continue;
         if (!strstr(read_bytes(fc_buf_span(&csv)), "unchanged"))
@@ -544,5 +544,5 @@ int main(void)
         cmocka_unit_test(reformatting_is_told_from_editing),
         cmocka_unit_test(turtle_is_not_searched_for_headings),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -16,10 +16,10 @@
  * is a question mark. */
 static void holds(const struct fc_package_part *parts, size_t count, const char *wanted)
 {
-    struct fc_buf zip = {0}, text = {0};
+    struct fc_buf zip = {}, text = {};
     struct fc_workbook book;
     assert_int_equal(fc_package_write(parts, count, &zip), FC_OK);
-    assert_int_equal(fc_workbook_read(fc_buf_span(&zip), &(struct fc_workbook_options){0}, &book),
+    assert_int_equal(fc_workbook_read(fc_buf_span(&zip), &(struct fc_workbook_options){}, &book),
                      FC_OK);
     for (size_t i = 0; i < book.cell_count; i++) {
         const struct fc_cell *cell = &book.cells[i];
@@ -273,5 +273,5 @@ int main(void)
         cmocka_unit_test(ods_styles_mean_the_same),
         cmocka_unit_test(ods_cells_without_a_sure_style_follow_their_display),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -19,7 +19,7 @@ static void holds(struct fc_span bytes, const char *wanted)
 {
     struct fc_workbook book;
     char text[1000] = "";
-    enum fc_err err = fc_workbook_read(bytes, &(struct fc_workbook_options){0}, &book);
+    enum fc_err err = fc_workbook_read(bytes, &(struct fc_workbook_options){}, &book);
     for (size_t i = 0; i < book.row_count; i++) {
         size_t len = strlen(text);
         snprintf(text + len, sizeof text - len, "%u", book.rows[i].number);
@@ -70,7 +70,7 @@ static void workbooks_give_what_they_show(void **state)
                "<row><c s='2'><v>1.1</v></c><c s='3'><v>7</v></c><c s='2'><v>1.125</v></c></row>"
                "<row><c s='3'><v>-7</v></c></row><mergeCell ref='A2:A3'/></x:w>")},
     };
-    struct fc_buf zip = {0};
+    struct fc_buf zip = {};
     (void)state;
     assert_int_equal(fc_package_write(parts, 5, &zip), FC_OK);
     holds(fc_buf_span(&zip), "2|a\nb|1905-01-01\n3|a\nb|1.1|gourn:a\n4|1.10|007|1.125\n5|-007\n");
@@ -99,7 +99,7 @@ static void xlsx_holds(const char *worksheet, const char *wanted)
         {"xl/tables/t.xml", BYTES("<table ref='A10:B12' totalsRowCount='1'/>")},
         {"xl/sheets/s.xml", fc_span_str(worksheet)},
     };
-    struct fc_buf zip = {0};
+    struct fc_buf zip = {};
     assert_int_equal(fc_package_write(parts, 5, &zip), FC_OK);
     holds(fc_buf_span(&zip), wanted);
     fc_buf_finish(&zip);
@@ -108,7 +108,7 @@ static void xlsx_holds(const char *worksheet, const char *wanted)
 static void ods_row_holds(const char *cells, const char *wanted)
 {
     char content[1000];
-    struct fc_buf zip = {0};
+    struct fc_buf zip = {};
     (void)snprintf(content, sizeof content, "<table><table-row>%s</table-row></table>", cells);
     const struct fc_package_part parts[] = {
         {"mimetype", BYTES("application/vnd.oasis.opendocument.spreadsheet")},
@@ -216,11 +216,11 @@ static void a_style_with_a_long_name_hides_a_worksheet(void **state)
                "<table-row><table-cell value='1'/></table-row></table>"
                "<table style-name='" LONG_NAME "2'>"
                "<table-row><table-cell value='2'/></table-row></table></d>")}};
-    struct fc_buf zip = {0};
+    struct fc_buf zip = {};
     struct fc_workbook book;
     (void)state;
     assert_int_equal(fc_package_write(parts, 2, &zip), FC_OK);
-    assert_int_equal(fc_workbook_read(fc_buf_span(&zip), &(struct fc_workbook_options){0}, &book),
+    assert_int_equal(fc_workbook_read(fc_buf_span(&zip), &(struct fc_workbook_options){}, &book),
                      FC_OK);
     assert_true(book.worksheets[0].hidden);
     assert_false(book.worksheets[1].hidden);
@@ -242,5 +242,5 @@ int main(void)
         cmocka_unit_test(columns_have_letters),
         cmocka_unit_test(a_style_with_a_long_name_hides_a_worksheet),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

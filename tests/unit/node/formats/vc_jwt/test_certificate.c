@@ -26,7 +26,7 @@ static enum fc_err from_vectors(void *ctx, const char *did, struct fc_buf *out,
 
 static struct fc_roots *load_roots(const json_t *files)
 {
-    struct fc_roots *roots = NULL;
+    struct fc_roots *roots = nullptr;
     const json_t *file;
     size_t i;
     if (json_array_size(files) > 0)
@@ -46,7 +46,8 @@ static void check_subjects(const char *name, const json_t *wanted, const struct 
 
 static void chains_of_others(void **state)
 {
-    json_t *vectors = json_load_file(FEDCAT_SOURCE_DIR "/tests/vectors/credentials.json", 0, NULL);
+    json_t *vectors =
+        json_load_file(FEDCAT_SOURCE_DIR "/tests/vectors/credentials.json", 0, nullptr);
     const json_t *one;
     size_t i;
     (void)state;
@@ -56,7 +57,7 @@ static void chains_of_others(void **state)
         const char *address = json_string_value(json_object_get(one, "address"));
         struct fc_roots *roots = load_roots(json_object_get(one, "roots"));
         struct fc_credential_resolver resolver = {json_object_get(vectors, "documents"),
-                                                  from_vectors, NULL, roots, NOW_MS};
+                                                  from_vectors, nullptr, roots, NOW_MS};
         struct fc_span document = fc_span_str(json_string_value(json_object_get(one, "document")));
         struct fc_credential out;
         assert_int_equal(fc_credential_check(document, &resolver, NOW_MS, &out), FC_OK);
@@ -90,5 +91,5 @@ int main(void)
         cmocka_unit_test(chains_of_others),
         cmocka_unit_test(files_without_certificates),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

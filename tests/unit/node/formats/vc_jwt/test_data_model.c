@@ -43,7 +43,7 @@ static void put_json(struct fc_buf *out, const char *text)
 
 static void put_encoded(struct fc_buf *out, const char *json)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     put_json(&text, json);
     fc_base64url_encode(fc_buf_span(&text), out);
     fc_buf_finish(&text);
@@ -51,8 +51,8 @@ static void put_encoded(struct fc_buf *out, const char *json)
 
 static struct found check(const char *json)
 {
-    struct found found = {0};
-    struct fc_buf text = {0};
+    struct found found = {};
+    struct fc_buf text = {};
     put_json(&text, json);
     assert_int_equal(fc_data_model_check(fc_buf_span(&text), collect, &found), FC_OK);
     fc_buf_finish(&text);
@@ -128,8 +128,8 @@ static void a_problem_has_its_line(void **state)
 
 static void a_credential_in_an_envelope_is_checked(void **state)
 {
-    struct fc_buf text = {0};
-    struct found found = {0};
+    struct fc_buf text = {};
+    struct found found = {};
     (void)state;
     put_json(&text, "{'@context':" V2 ",'type':'VerifiablePresentation','verifiableCredential':[\n"
                     "{'type':'EnvelopedVerifiableCredential','id':'data:application/vc+jwt,");
@@ -149,7 +149,7 @@ static struct fc_credential verify_signed(const char *more)
     static const uint8_t seed[32] = {1};
     uint8_t public_key[crypto_sign_PUBLICKEYBYTES], secret[crypto_sign_SECRETKEYBYTES];
     uint8_t signature[crypto_sign_BYTES];
-    struct fc_buf x = {0}, did = {0}, token = {0};
+    struct fc_buf x = {}, did = {}, token = {};
     struct fc_credential verdict;
     char json[1024];
     crypto_sign_seed_keypair(public_key, secret, seed);
@@ -163,10 +163,10 @@ static struct fc_credential verify_signed(const char *more)
     put_encoded(&token, "{'alg':'EdDSA'}");
     put_json(&token, ".");
     put_encoded(&token, json);
-    crypto_sign_detached(signature, NULL, token.data, token.len, secret);
+    crypto_sign_detached(signature, nullptr, token.data, token.len, secret);
     put_json(&token, ".");
     fc_base64url_encode(fc_span(signature, sizeof signature), &token);
-    assert_int_equal(fc_credential_check(fc_buf_span(&token), NULL, 0, &verdict), FC_OK);
+    assert_int_equal(fc_credential_check(fc_buf_span(&token), nullptr, 0, &verdict), FC_OK);
     fc_buf_finish(&x);
     fc_buf_finish(&did);
     fc_buf_finish(&token);
@@ -191,5 +191,5 @@ int main(void)
         cmocka_unit_test(a_credential_in_an_envelope_is_checked),
         cmocka_unit_test(a_valid_signature_does_not_verify_a_malformed_credential),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

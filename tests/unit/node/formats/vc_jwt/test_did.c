@@ -49,5 +49,5 @@ int main(void)
         cmocka_unit_test(without_assertion_method_a_key_of_no_other_purpose_signs),
         cmocka_unit_test(with_assertion_method_only_its_keys_sign),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -151,7 +151,7 @@ static void test_a_did_speaks_for_itself(void **state)
 /* `start` and so many letters. */
 static struct fc_buf longer(const char *start, size_t letters)
 {
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     fc_buf_append(&out, start, strlen(start));
     while (letters-- > 0)
         fc_buf_append(&out, "a", 1);
@@ -189,5 +189,5 @@ int main(void)
         cmocka_unit_test(test_a_did_speaks_for_itself),
         cmocka_unit_test(test_long_ones_end),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -24,7 +24,7 @@ static json_t *vectors;
 static int load_vectors(void **state)
 {
     (void)state;
-    vectors = json_load_file(FEDCAT_SOURCE_DIR "/tests/vectors/credentials.json", 0, NULL);
+    vectors = json_load_file(FEDCAT_SOURCE_DIR "/tests/vectors/credentials.json", 0, nullptr);
     return vectors ? 0 : -1;
 }
 
@@ -92,7 +92,7 @@ static void lists_of_others(void **state)
         if (!same(says, json_string_value(json_object_get(one, "state"))) ||
             !same(gap, json_string_value(json_object_get(one, "gap"))))
             fail_msg("%s: %s, %s", name, says ? says : "nothing", gap ? gap : "no gap");
-        assert_int_equal(out.standing.list[0] != '\0', says != NULL);
+        assert_int_equal(out.standing.list[0] != '\0', says != nullptr);
     }
     assert_true(i > 20);
 }
@@ -139,8 +139,8 @@ static enum fc_err fail_to_read(void *ctx, const char *key,
 
 static void a_failed_lookup_is_not_cached(void **state)
 {
-    const struct fc_credential_resolver resolver = {NULL, find_did, fc_proofs_check_found};
-    const struct fc_standing_source source = {NULL, fail_to_read, &resolver, NOW_MS};
+    const struct fc_credential_resolver resolver = {nullptr, find_did, fc_proofs_check_found};
+    const struct fc_standing_source source = {nullptr, fail_to_read, &resolver, NOW_MS};
     char text[] = "revocation 1 https://alpha.example/status/1 did:web:alpha.example";
     const struct fc_document_fact fact = {.field = FC_FIELD_STATUS, .text = text};
     struct fc_credential out = {.state = FC_CREDENTIAL_NOT_VERIFIABLE};
@@ -155,8 +155,8 @@ static void a_failed_lookup_is_not_cached(void **state)
 static void every_document_has_its_own_limit(void **state)
 {
     enum { DOCUMENTS = 600 };
-    const struct fc_standing_source source = {json_object_get(vectors, "lists"), find_lists, NULL,
-                                              NOW_MS};
+    const struct fc_standing_source source = {json_object_get(vectors, "lists"), find_lists,
+                                              nullptr, NOW_MS};
     struct fc_standing_lists *lists = fc_standing_create(&source);
     struct fc_credential out = {.state = FC_CREDENTIAL_UNSIGNED};
     char text[100], incomplete[] = FC_STATUS_INCOMPLETE;

@@ -25,7 +25,7 @@ static const char *const rdf_proofs[] = {"statements, Ed25519", "statements, P-2
 
 static char *replaced(const char *text, const char *old, const char *new)
 {
-    char *result = NULL;
+    char *result = nullptr;
     const char *at = strstr(text, old);
     assert_non_null(at);
     assert_true(asprintf(&result, "%.*s%s%s", (int)(at - text), text, new, at + strlen(old)) > 0);
@@ -35,10 +35,10 @@ static char *replaced(const char *text, const char *old, const char *new)
 /* The verdict on a vector with other contexts, and with `city` in place of the signed "Gent". */
 static struct fc_credential verdict(const char *name, const char *contexts, const char *city)
 {
-    json_t *vectors = json_load_file(FEDCAT_SOURCE_DIR "/tests/vectors/integrity.json", 0, NULL);
+    json_t *vectors = json_load_file(FEDCAT_SOURCE_DIR "/tests/vectors/integrity.json", 0, nullptr);
     const json_t *cases = json_object_get(vectors, "cases");
     const struct fc_credential_resolver resolver = {.proofs = fc_proofs_check_found};
-    struct fc_credential out = {0};
+    struct fc_credential out = {};
     for (size_t i = 0; i < json_array_size(cases); i++) {
         const json_t *one = json_array_get(cases, i);
         if (strcmp(json_string_value(json_object_get(one, "name")), name) != 0)
@@ -137,7 +137,7 @@ static void test_supplied_contexts_give_a_definite_result(void **state)
         supply(folder, "w3id.org/gaia-x/2411", broken[i]);
         expect(GAIA_X, "Gent", FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_CONTEXT_FILE);
     }
-    assert_int_equal(fc_contexts_snapshot_take(NULL), FC_OK);
+    assert_int_equal(fc_contexts_snapshot_take(nullptr), FC_OK);
     tempdir_destroy(folder);
 }
 
@@ -150,5 +150,5 @@ int main(void)
         cmocka_unit_test(test_proofs_over_json_do_not_depend_on_contexts),
         cmocka_unit_test(test_supplied_contexts_give_a_definite_result),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

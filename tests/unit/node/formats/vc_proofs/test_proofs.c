@@ -17,7 +17,7 @@
 
 static json_t *load_tagus(const char *name)
 {
-    json_t *file = json_load_file(data_path("gaia-x/tagus/%s", name), 0, NULL);
+    json_t *file = json_load_file(data_path("gaia-x/tagus/%s", name), 0, nullptr);
     assert_non_null(file);
     return file;
 }
@@ -51,7 +51,7 @@ static void check_found(const json_t *one, const struct fc_credential_resolver *
     static const char before[] = "{\"verifiableCredential\": [ ";
     const char *document = text(one, "document");
     struct fc_credential out;
-    struct fc_buf wrapped = {0};
+    struct fc_buf wrapped = {};
     assert_int_equal(fc_credential_check(fc_span_str(document), resolver, 0, &out), FC_OK);
     compare(one, "state", fc_credential_state_name(out.state));
     compare(one, "code", fc_credential_code_name(out.code));
@@ -85,7 +85,7 @@ static void check(const json_t *one, const struct fc_credential_resolver *resolv
 
 static void proofs_of_others(void **state)
 {
-    json_t *vectors = json_load_file(FEDCAT_SOURCE_DIR "/tests/vectors/integrity.json", 0, NULL);
+    json_t *vectors = json_load_file(FEDCAT_SOURCE_DIR "/tests/vectors/integrity.json", 0, nullptr);
     struct fc_credential_resolver resolver = {json_object_get(vectors, "documents"), from_vectors,
                                               fc_proofs_check_found};
     json_t *one;
@@ -104,20 +104,21 @@ static void proofs_of_others(void **state)
 /* Gaia-X's variant signs only the document, so anyone can add these members to an old proof. */
 static void unsigned_challenges_are_refused(void **state)
 {
-    json_t *vectors = json_load_file(FEDCAT_SOURCE_DIR "/tests/vectors/integrity.json", 0, NULL);
+    json_t *vectors = json_load_file(FEDCAT_SOURCE_DIR "/tests/vectors/integrity.json", 0, nullptr);
     struct fc_credential_resolver resolver = {json_object_get(vectors, "documents"), from_vectors,
-                                              NULL};
+                                              nullptr};
     const json_t *cases = json_object_get(vectors, "cases");
     size_t at = 0;
     (void)state;
     while (strcmp(text(json_array_get(cases, at), "name"), "Tagus, the document's hash alone") != 0)
         at++;
-    json_t *document = json_loads(text(json_array_get(cases, at), "document"), 0, NULL);
+    json_t *document = json_loads(text(json_array_get(cases, at), "document"), 0, nullptr);
     json_object_update_new(json_object_get(document, "proof"),
                            json_pack("{s:s,s:s}", "domain", "d", "challenge", "c"));
     char *edited = json_dumps(document, 0);
 
-    const struct fc_credential_asked requests[] = {{NULL, NULL}, {"d", NULL}, {NULL, "c"}};
+    const struct fc_credential_asked requests[] = {
+        {nullptr, nullptr}, {"d", nullptr}, {nullptr, "c"}};
     for (size_t i = 0; i < sizeof requests / sizeof *requests; i++) {
         struct fc_credential out;
         assert_int_equal(fc_proofs_check(fc_span_str(edited), &requests[i], &resolver, &out),
@@ -138,9 +139,9 @@ static void clearing_house(void **state)
     char *credential = json_dumps(json_object_get(file, "complianceCredential"), 0);
     char *document = json_dumps(did, 0);
     json_t *documents = json_pack("{s:s}", "did:web:compliance.gaia-x.eu", document);
-    struct fc_credential_resolver resolver = {documents, from_vectors, NULL};
+    struct fc_credential_resolver resolver = {documents, from_vectors, nullptr};
     struct fc_credential out;
-    assert_int_equal(fc_proofs_check(fc_span_str(credential), NULL, &resolver, &out), FC_OK);
+    assert_int_equal(fc_proofs_check(fc_span_str(credential), nullptr, &resolver, &out), FC_OK);
     assert_string_equal(out.why, "its proof covers only its \"hash\"");
     assert_int_equal(out.state, FC_CREDENTIAL_NOT_VERIFIABLE);
     assert_string_equal(out.algorithm, "PS256");
@@ -159,22 +160,22 @@ static void self_descriptions(void **state)
     json_t *did = load_tagus("ovh-did.json");
     char *document = json_dumps(did, 0);
     json_t *documents = json_pack("{s:s}", "did:web:compliance.gaia-x.eu", document);
-    struct fc_credential_resolver resolver = {documents, from_vectors, NULL};
+    struct fc_credential_resolver resolver = {documents, from_vectors, nullptr};
     (void)state;
     for (size_t i = 0; i < 2; i++) {
         struct fc_credential out;
         json_t *file = load_tagus(files[i]);
         json_t *credential = json_object_get(file, "selfDescriptionCredential");
         char *whole = json_dumps(credential, 0);
-        assert_int_equal(fc_proofs_check(fc_span_str(whole), NULL, &resolver, &out), FC_OK);
+        assert_int_equal(fc_proofs_check(fc_span_str(whole), nullptr, &resolver, &out), FC_OK);
         assert_int_equal(out.code, FC_CREDENTIAL_PROOF_APPROXIMATION);
         json_array_remove(json_object_get(credential, "type"), 1);
         char *covered = json_dumps(credential, 0);
-        assert_int_equal(fc_proofs_check(fc_span_str(covered), NULL, &resolver, &out), FC_OK);
+        assert_int_equal(fc_proofs_check(fc_span_str(covered), nullptr, &resolver, &out), FC_OK);
         assert_int_equal(out.code, FC_CREDENTIAL_SIGNER_NOT_ISSUER);
         json_object_set_new(credential, "issuanceDate", json_string("2022-09-24T23:23:23.235Z"));
         char *changed = json_dumps(credential, 0);
-        assert_int_equal(fc_proofs_check(fc_span_str(changed), NULL, &resolver, &out), FC_OK);
+        assert_int_equal(fc_proofs_check(fc_span_str(changed), nullptr, &resolver, &out), FC_OK);
         assert_int_equal(out.code, FC_CREDENTIAL_PROOF_APPROXIMATION);
         assert_string_equal(out.about[0], "https://registry.gaia-x.eu/v2206/api/shape");
         free(whole);
@@ -217,7 +218,7 @@ static void credentials_of_tagus(void **state)
     json_t *did = load_tagus("ovh-did.json"), *credential;
     const json_t *method = json_array_get(json_object_get(did, "verificationMethod"), 0);
     struct fc_credential_resolver resolver = {json_object_get(method, "publicKeyJwk"), from_anyone,
-                                              NULL};
+                                              nullptr};
     size_t count = 0, verified = 0, i;
     (void)state;
     for (size_t k = 0; k < sizeof files / sizeof files[0]; k++) {
@@ -226,8 +227,9 @@ static void credentials_of_tagus(void **state)
         {
             struct fc_credential out;
             char *written = json_dumps(credential, 0);
-            assert_int_equal(fc_proofs_check(fc_span_str(written), NULL, &resolver, &out), FC_OK);
-            bool notary = strstr(out.key_id, ":registration.lab.gaia-x.eu:") != NULL;
+            assert_int_equal(fc_proofs_check(fc_span_str(written), nullptr, &resolver, &out),
+                             FC_OK);
+            bool notary = strstr(out.key_id, ":registration.lab.gaia-x.eu:") != nullptr;
             if (out.code != (notary ? FC_CREDENTIAL_NO_CODE : FC_CREDENTIAL_BYTES_DIFFER))
                 fail_msg("%s, %zu: %s", files[k], i, out.why);
             verified += notary;
@@ -247,5 +249,5 @@ int main(void)
         cmocka_unit_test(proofs_of_others), cmocka_unit_test(unsigned_challenges_are_refused),
         cmocka_unit_test(clearing_house), cmocka_unit_test(self_descriptions),
         cmocka_unit_test(credentials_of_tagus)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -18,7 +18,7 @@
 
 static void run(struct running *node, const char *line)
 {
-    assert_int_equal(command_run(&node->shell, NULL, line), 0);
+    assert_int_equal(command_run(&node->shell, nullptr, line), 0);
 }
 
 static void create_token(struct running *node, const char *line, char token[80])
@@ -33,8 +33,8 @@ static void signing_in_needs_the_page_and_a_safe_connection(void **state)
     char body[120];
     (void)snprintf(body, sizeof body, "{\"token\":\"%s\"}", node->token);
     const struct running_case cases[] = {
-        {"GET /v1/session", NULL, NULL, 200, "\"signed_in\":false"},
-        {"GET /v1/session/oidc", NULL, NULL, 404, "no identity provider"},
+        {"GET /v1/session", nullptr, nullptr, 200, "\"signed_in\":false"},
+        {"GET /v1/session/oidc", nullptr, nullptr, 404, "no identity provider"},
         {"POST /v1/session", "Fedcat-CSRF: none\r\n", body, 403, "\"CSRF\""},
         {"POST /v1/session", "Origin: null\r\nFedcat-CSRF: none\r\n", body, 403, "\"CSRF\""},
         {"POST /v1/session", "Origin: x\r\nSec-Fetch-Site: same-origin\r\n", body, 403, "\"CSRF\""},
@@ -65,7 +65,7 @@ static void a_session_ends_with_its_token_or_a_sign_out(void **state)
     create_token(node, "token new shop --participant 'Nimbus Cloud'", token);
     signed_in_start(node, token, &first);
     signed_in_start(node, token, &second);
-    assert_int_equal(running_ask(node, "DELETE /v1/session", first.headers, NULL), 204);
+    assert_int_equal(running_ask(node, "DELETE /v1/session", first.headers, nullptr), 204);
     assert_int_equal(running_ask(node, POST_ENTRY, first.headers, DOCUMENT), 401);
     assert_int_equal(running_ask(node, POST_ENTRY, second.headers, DOCUMENT), 200);
     run(node, "token revoke shop");
@@ -86,13 +86,13 @@ static void a_grant_applies_at_once_and_is_audited(void **state)
     run(node, line);
     assert_int_equal(running_ask(node, POST_ENTRY, session.headers, DOCUMENT), 200);
     assert_int_equal(running_ask(node, "DELETE /xfsc/assets/by-id/https://x.example/marker",
-                                 session.headers, NULL),
+                                 session.headers, nullptr),
                      204);
     run(node, "grant list --json");
     assert_non_null(strstr(node->shell.out, node->participant));
     (void)snprintf(line, sizeof line, "grant revoke %.12s", user);
     run(node, line);
-    assert_int_equal(command_run(&node->shell, NULL, line), 4);
+    assert_int_equal(command_run(&node->shell, nullptr, line), 4);
     assert_int_equal(running_ask(node, POST_ENTRY, session.headers, DOCUMENT), 403);
 
     run(node, "audit --user town");
@@ -115,7 +115,7 @@ static void anonymous_changes_are_audited(void **state)
 {
     struct running *node = *state;
     assert_int_equal(running_post(node, "/v1/records", "cert.fcr"), 200);
-    assert_int_equal(running_ask(node, "POST /v1/search", NULL, "{}"), 200);
+    assert_int_equal(running_ask(node, "POST /v1/search", nullptr, "{}"), 200);
     run(node, "audit");
     assert_non_null(strstr(node->shell.out, "200  POST /v1/records  key "));
     assert_non_null(strstr(node->shell.out, "by anonymous\n"));

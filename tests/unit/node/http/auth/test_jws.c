@@ -45,12 +45,13 @@ static bool is_governor(const char *address)
     struct fc_config_role role = {.claim = claim, .value = wanted, .governor = true};
     const struct fc_config_oidc config = {.roles = &role, .role_count = 1};
     const struct fc_json_view *claims;
-    struct fc_caller caller = {0};
-    struct fc_arena arena = {0};
+    struct fc_caller caller = {};
+    struct fc_arena arena = {};
     struct fc_error fault;
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     fc_buf_format(&text, "{\"email_verified\":true,\"email\":\"%s\"}", address);
-    assert_int_equal(fc_json_view_read(&arena, fc_buf_span(&text), NULL, &claims, &fault), FC_OK);
+    assert_int_equal(fc_json_view_read(&arena, fc_buf_span(&text), nullptr, &claims, &fault),
+                     FC_OK);
     assert_int_equal(fc_claims_apply(&config, claims, &caller), FC_OK);
     fc_arena_finish(&arena);
     fc_buf_finish(&text);
@@ -70,5 +71,5 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(only_three_plain_parts_are_a_token),
                                        cmocka_unit_test(claims_fold_only_ascii)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -55,7 +55,7 @@ static void queries_keep_their_structure(void **state)
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct fc_buf out = {0};
+        struct fc_buf out = {};
         assert_true(fc_solr_parse(&solr, cases[i][0]));
         print(solr.root, &out);
         fc_buf_append(&out, "", 1);
@@ -93,10 +93,10 @@ static void times_follow_the_calendar(void **state)
         {"NOW/YEAR+1YEAR", "2025-01-01T00:00:00Z"},
         {"2020-01-01T00:00:00.123456Z+90MINUTES", "2020-01-01T01:30:00.123Z"},
         {"2020-01-01T02:00:00+02:00", "2020-01-01T00:00:00Z"},
-        {"NOW-1WEEK", NULL},
-        {"NOW+999999YEARS", NULL},
-        {"2020-02-30T00:00:00Z", NULL},
-        {"2020-01-01", NULL}};
+        {"NOW-1WEEK", nullptr},
+        {"NOW+999999YEARS", nullptr},
+        {"2020-02-30T00:00:00Z", nullptr},
+        {"2020-01-01", nullptr}};
     uint64_t now_ms, expected_ms;
     int64_t time_ms;
     (void)state;
@@ -115,5 +115,5 @@ int main(void)
     const struct CMUnitTest tests[] = {cmocka_unit_test(queries_keep_their_structure),
                                        cmocka_unit_test(unsupported_syntax_is_refused),
                                        cmocka_unit_test(times_follow_the_calendar)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

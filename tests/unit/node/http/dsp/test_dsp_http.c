@@ -21,23 +21,24 @@ static int setup(void **state)
         "\"use\"}},\"dcat:distribution\":{\"dcat:accessURL\":\"https://x.example/get\"}}";
     running_setup(state);
     command_file(&((struct running *)*state)->shell, "data.json", offer);
-    return command_run(&((struct running *)*state)->shell, NULL, "publish data.json");
+    return command_run(&((struct running *)*state)->shell, nullptr, "publish data.json");
 }
 
 static void catalogues_are_requested(void **state)
 {
     static const struct running_case cases[] = {
-        {"GET /.well-known/dspace-version", NULL, NULL, 200, "\"path\":\"/dsp/2025-1\""},
-        {CATALOG, NULL, CONTEXT "\"CatalogRequestMessage\"}", 200, "https://x.example/data"},
-        {CATALOG, NULL, "", 400, "CatalogError"},
-        {CATALOG, NULL, "{", 400, "CatalogError"},
-        {CATALOG, NULL, "{}", 400, "CatalogError"},
-        {CATALOG, NULL, CONTEXT "\"ContractRequestMessage\"}", 400, "CatalogRequestMessage"},
-        {CATALOG "?continuationToken=x", NULL, CONTEXT "\"CatalogRequestMessage\"}", 400,
+        {"GET /.well-known/dspace-version", nullptr, nullptr, 200, "\"path\":\"/dsp/2025-1\""},
+        {CATALOG, nullptr, CONTEXT "\"CatalogRequestMessage\"}", 200, "https://x.example/data"},
+        {CATALOG, nullptr, "", 400, "CatalogError"},
+        {CATALOG, nullptr, "{", 400, "CatalogError"},
+        {CATALOG, nullptr, "{}", 400, "CatalogError"},
+        {CATALOG, nullptr, CONTEXT "\"ContractRequestMessage\"}", 400, "CatalogRequestMessage"},
+        {CATALOG "?continuationToken=x", nullptr, CONTEXT "\"CatalogRequestMessage\"}", 400,
          "CatalogError"},
-        {CATALOG, NULL, CONTEXT "\"CatalogRequestMessage\",\"filter\":[]}", 200,
+        {CATALOG, nullptr, CONTEXT "\"CatalogRequestMessage\",\"filter\":[]}", 200,
          "https://x.example/data"},
-        {CATALOG, NULL, CONTEXT "\"CatalogRequestMessage\",\"filter\":[5]}", 400, "CatalogError"},
+        {CATALOG, nullptr, CONTEXT "\"CatalogRequestMessage\",\"filter\":[5]}", 400,
+         "CatalogError"},
     };
     RUNNING_HOLDS(*state, cases);
 }
@@ -53,15 +54,16 @@ static void requests_are_read_as_clients_write_them(void **state)
          "\"service\":[{"},
         {CATALOG, "Content-Type: text/plain\r\n", alone, 415, "CatalogError"},
         {CATALOG, "Content-Type: application/jsonl\r\n", alone, 415, "CatalogError"},
-        {"GET /dsp/2025-1/catalog/request", NULL, NULL, 405, "\"@type\":\"CatalogError\""},
-        {"GET /dsp/2025-1/nothing", NULL, NULL, 404, "\r\n\r\n{\"code\":\"PATH\",\"@context\":["},
-        {"GET /dsp/2025-1/nothing", "Accept: application/problem+json\r\n", NULL, 404,
+        {"GET /dsp/2025-1/catalog/request", nullptr, nullptr, 405, "\"@type\":\"CatalogError\""},
+        {"GET /dsp/2025-1/nothing", nullptr, nullptr, 404,
+         "\r\n\r\n{\"code\":\"PATH\",\"@context\":["},
+        {"GET /dsp/2025-1/nothing", "Accept: application/problem+json\r\n", nullptr, 404,
          "\"title\":\"Not Found\""},
-        {"POST /dsp/2025-1/negotiations/request", NULL, "{\"consumerPid\":\"urn:c\"}", 404,
+        {"POST /dsp/2025-1/negotiations/request", nullptr, "{\"consumerPid\":\"urn:c\"}", 404,
          "\"@type\":\"ContractNegotiationError\""},
-        {"POST /dsp/2025-1/negotiations/request", NULL, "{\"consumerPid\":\"urn:c\"}", 404,
+        {"POST /dsp/2025-1/negotiations/request", nullptr, "{\"consumerPid\":\"urn:c\"}", 404,
          "\"consumerPid\":\"urn:c\""},
-        {"POST /dsp/2025-1/transfers/request", NULL, "{}", 404, "\"@type\":\"TransferError\""},
+        {"POST /dsp/2025-1/transfers/request", nullptr, "{}", 404, "\"@type\":\"TransferError\""},
     };
     RUNNING_HOLDS(*state, cases);
 }
@@ -70,9 +72,9 @@ static void requests_are_read_as_clients_write_them(void **state)
 static void files_have_no_connector(void **state)
 {
     static const struct running_case cases[] = {
-        {DATASET "https://x.example/data", NULL, NULL, 200,
+        {DATASET "https://x.example/data", nullptr, nullptr, 200,
          "\"accessService\":\"https://x.example/data#access\""},
-        {"GET /v1/participants/@/entries/#/meta", NULL, NULL, 200, "\"negotiation\":null"},
+        {"GET /v1/participants/@/entries/#/meta", nullptr, nullptr, 200, "\"negotiation\":null"},
     };
     RUNNING_HOLDS(*state, cases);
 }
@@ -80,11 +82,11 @@ static void files_have_no_connector(void **state)
 static void datasets_are_named(void **state)
 {
     static const struct running_case cases[] = {
-        {DATASET "https://x.example/data", NULL, NULL, 200, "\"hasPolicy\""},
-        {DATASET "https%3A%2F%2Fx.example%2Fdata", NULL, NULL, 200, "\"hasPolicy\""},
-        {DATASET "https://x.example/1", NULL, NULL, 404, "CatalogError"},
-        {DATASET "https://x.example/none", NULL, NULL, 404, "CatalogError"},
-        {DATASET, NULL, NULL, 404, "CatalogError"},
+        {DATASET "https://x.example/data", nullptr, nullptr, 200, "\"hasPolicy\""},
+        {DATASET "https%3A%2F%2Fx.example%2Fdata", nullptr, nullptr, 200, "\"hasPolicy\""},
+        {DATASET "https://x.example/1", nullptr, nullptr, 404, "CatalogError"},
+        {DATASET "https://x.example/none", nullptr, nullptr, 404, "CatalogError"},
+        {DATASET, nullptr, nullptr, 404, "CatalogError"},
     };
     RUNNING_HOLDS(*state, cases);
 }

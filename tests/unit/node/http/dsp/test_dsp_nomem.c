@@ -24,7 +24,7 @@ static void test_every_allocation(void **state)
     (void)state;
     const struct fc_span bytes = fc_span_str(content);
     struct fc_hash participant = {{1}};
-    struct fc_buf whole = {0}, out = {0};
+    struct fc_buf whole = {}, out = {};
     struct fc_dsp_offer offer;
     enum fc_dsp_outcome outcome;
     enum fc_err err = FC_E_NOMEM;
@@ -50,5 +50,5 @@ static void test_every_allocation(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(test_every_allocation)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

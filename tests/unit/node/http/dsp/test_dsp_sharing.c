@@ -77,13 +77,13 @@ static const char *offer_of(struct world *world, const char *key)
     struct fc_dsp_sharing sharing = {
         .index = world->index, .replica = world->node.replica, .until_us = UINT64_MAX};
     char lack[FC_WITHHELD_BYTES], *id = ids[next++ % 4];
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     struct fc_feed feed;
-    struct fc_json_value *dataset = NULL;
+    struct fc_json_value *dataset = nullptr;
     enum fc_dsp_outcome outcome;
     assert_ok(
-        fc_dsp_find(&sharing, fc_span_str(key), fc_span(NULL, 0), &text, &feed, &outcome, lack));
-    assert_ok(fc_json_parse(fc_buf_span(&text), &dataset, NULL));
+        fc_dsp_find(&sharing, fc_span_str(key), fc_span(nullptr, 0), &text, &feed, &outcome, lack));
+    assert_ok(fc_json_parse(fc_buf_span(&text), &dataset, nullptr));
     const struct fc_json_value *offers = fc_json_get(dataset, "hasPolicy");
     assert_int_equal(fc_json_count(offers), 1);
     (void)snprintf(id, sizeof ids[0], "%s", fc_json_get_text(fc_json_at(offers, 0), "@id"));
@@ -225,5 +225,5 @@ int main(void)
         WITH_WORLD(offers_that_were_brought_in_keep_theirs),
         WITH_WORLD(a_page_waits_until_all_was_read),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

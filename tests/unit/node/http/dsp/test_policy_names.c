@@ -126,5 +126,5 @@ int main(void)
         cmocka_unit_test(hidden_names_are_told),
         cmocka_unit_test(whatever_is_cut_off),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -23,9 +23,9 @@ static const char *markup_of(const struct fc_description *about, struct fc_buf *
 
 static void text_cannot_end_the_script(void **state)
 {
-    const struct fc_desc_text name = {"</script><!--&", NULL};
+    const struct fc_desc_text name = {"</script><!--&", nullptr};
     struct fc_description about = {.kind = "service", .titles = {&name, 1}};
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     (void)state;
     assert_string_equal(markup_of(&about, &out),
                         "<script type=\"application/ld+json\" data-here>"
@@ -60,9 +60,9 @@ static void a_dataset_has_its_files_and_coverage(void **state)
         "/all\",\"encodingFormat\":\"CSV\"}",
     };
     struct fc_document document;
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     (void)state;
-    assert_int_equal(fc_document_read(fc_span_str(text), &document, NULL), FC_OK);
+    assert_int_equal(fc_document_read(fc_span_str(text), &document, nullptr), FC_OK);
     const char *markup = markup_of(&document.about, &out);
     for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
         if (!strstr(markup, parts[i]))
@@ -79,5 +79,5 @@ int main(void)
         cmocka_unit_test(text_cannot_end_the_script),
         cmocka_unit_test(a_dataset_has_its_files_and_coverage),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

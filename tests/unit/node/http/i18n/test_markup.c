@@ -23,16 +23,16 @@ static void assert_text(struct fc_buf *out, const char *wanted)
 
 static void text_is_only_text(void **state)
 {
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     (void)state;
-    fc_markup(&out, NULL, "<a href=\"%s\">%.*s</a>", "\"'<", 5, "a&b>cde");
+    fc_markup(&out, nullptr, "<a href=\"%s\">%.*s</a>", "\"'<", 5, "a&b>cde");
     assert_text(&out, "<a href=\"&quot;&#39;&lt;\">a&amp;b&gt;c</a>");
-    fc_markup(&out, NULL, "%s",
+    fc_markup(&out, nullptr, "%s",
               "a\x01\x1b[1m\tb\nc\x7f \xe2\x80\xae turned \xe2\x81\xa6 \xe2\x82\xac");
     assert_text(&out, "a[1m\tb\nc\x7f  turned  \xe2\x82\xac");
-    fc_markup(&out, NULL, "%s", "\xef\xbf\xbe\xef\xbf\xbd\xef\xbf\xbf");
+    fc_markup(&out, nullptr, "%s", "\xef\xbf\xbe\xef\xbf\xbd\xef\xbf\xbf");
     assert_text(&out, "\xef\xbf\xbd");
-    fc_markup(&out, NULL, "%.*s", 2, "\xe2\x80\xae"); /* cut within a character */
+    fc_markup(&out, nullptr, "%.*s", 2, "\xe2\x80\xae"); /* cut within a character */
     assert_text(&out, "\xe2\x80");
 }
 
@@ -45,7 +45,7 @@ static void languages_are_listed_by_weight(void **state)
     assert_string_equal(languages, "it,fr-CH,ca,es-419,en");
     for (size_t i = 0; i + 3 < sizeof many; i += 3)
         memcpy(many + i, "de,", 3);
-    fc_languages_read(fc_span(NULL, 0), many, languages);
+    fc_languages_read(fc_span(nullptr, 0), many, languages);
     assert_int_equal(strlen(languages), 42 * 3 - 1);
 }
 
@@ -53,12 +53,12 @@ static void messages_are_in_the_readers_language(void **state)
 {
     static const struct {
         const char *asked, *accepted, *wanted;
-    } cases[] = {{"", NULL, "en"},        {"", "", "en"},
-                 {"de", "fr", "de"},      {"xx", "fr", "fr"},
-                 {"DE-at", NULL, "de"},   {"", "xx, de;q=0.2, fr-CH;q=0.8,en;q=0.5", "fr"},
-                 {"", "de;q=0, *", "en"}, {"", "fr;q=,,;;", "en"},
-                 {"", "deu", "en"},       {"\uFF44e", "\uFF46r", "en"}};
-    struct fc_buf out = {0};
+    } cases[] = {{"", nullptr, "en"},      {"", "", "en"},
+                 {"de", "fr", "de"},       {"xx", "fr", "fr"},
+                 {"DE-at", nullptr, "de"}, {"", "xx, de;q=0.2, fr-CH;q=0.8,en;q=0.5", "fr"},
+                 {"", "de;q=0, *", "en"},  {"", "fr;q=,,;;", "en"},
+                 {"", "deu", "en"},        {"\uFF44e", "\uFF46r", "en"}};
+    struct fc_buf out = {};
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         char languages[FC_LANGUAGE_LIST_BYTES];
@@ -82,7 +82,7 @@ static void an_entry_without_a_name_is_called_by_its_provider(void **state)
     const struct fc_words *german = fc_words_choose("de");
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct fc_buf out = {0};
+        struct fc_buf out = {};
         const struct fc_title title = {fc_span_str(cases[i].name), fc_span_str(cases[i].kind),
                                        fc_span_str(cases[i].provider), fc_span_str("urn:key")};
         fc_title_put(&out, german, &title);
@@ -130,5 +130,5 @@ int main(void)
         cmocka_unit_test(a_text_is_cut_between_words),
         cmocka_unit_test(dates_are_read_as_written),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

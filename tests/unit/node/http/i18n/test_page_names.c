@@ -61,7 +61,7 @@ static void days_are_told(void **state)
                  {"de", "bald", "bald"}};
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct fc_buf out = {0};
+        struct fc_buf out = {};
         fc_locale_append_date(in(cases[i].language), cases[i].language, fc_span_str(cases[i].time),
                               &out);
         assert_text(&out, cases[i].told);
@@ -78,8 +78,8 @@ static void sizes_are_rounded(void **state)
                  {999499, "999\u00a0kB"}, {52400, "52\u00a0kB"}, {UINT64_MAX, "18\u00a0EB"}};
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct fc_buf out = {0};
-        fc_html_size(&(struct fc_value_writer){&out, in("de"), "de", NULL}, cases[i].bytes);
+        struct fc_buf out = {};
+        fc_html_size(&(struct fc_value_writer){&out, in("de"), "de", nullptr}, cases[i].bytes);
         assert_text(&out, cases[i].told);
     }
 }
@@ -107,5 +107,5 @@ int main(void)
         cmocka_unit_test(sizes_are_rounded),
         cmocka_unit_test(an_identifier_is_not_a_providers_name),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -71,7 +71,7 @@ static void put(struct world *world, unsigned number, const char *subject, unsig
 
 static void publish(struct world *world, const struct fc_test_party *party)
 {
-    assert_ok(fc_test_publish(&world->node, party, &world->batch, NULL));
+    assert_ok(fc_test_publish(&world->node, party, &world->batch, nullptr));
     world->text_count = 0;
 }
 
@@ -98,9 +98,9 @@ static enum fc_err stop(void *ctx, const struct fc_hash *participant, const stru
 /* How many there are of that subject. */
 static unsigned about(struct world *world, const char *subject, const struct fc_test_party *party)
 {
-    struct seen seen = {0};
+    struct seen seen = {};
     enum fc_err err = fc_asset_index_subject(world->node.replica, fc_span_str(subject),
-                                             party ? &party->id : NULL, see, &seen);
+                                             party ? &party->id : nullptr, see, &seen);
     assert_int_equal(err, seen.count == FC_ASSETS_FOUND_MAX ? FC_E_BOUND : FC_OK);
     return seen.count;
 }
@@ -108,23 +108,23 @@ static unsigned about(struct world *world, const char *subject, const struct fc_
 static void an_entry_is_known_by_its_subject(void **state)
 {
     struct world *world = *state;
-    assert_int_equal(about(world, THING, NULL), 0);
+    assert_int_equal(about(world, THING, nullptr), 0);
     put(world, 1, THING, 1);
     put(world, 2, THING "#other", 1);
     publish(world, &world->acme);
     put(world, 1, THING, 1);
     publish(world, &world->other);
-    assert_int_equal(about(world, THING, NULL), 2);
+    assert_int_equal(about(world, THING, nullptr), 2);
     assert_int_equal(about(world, THING, &world->acme), 1);
     assert_int_equal(about(world, THING "#other", &world->other), 0);
-    struct seen seen = {0};
+    struct seen seen = {};
     assert_int_equal(
-        fc_asset_index_subject(world->node.replica, fc_span_str(THING), NULL, stop, &seen),
+        fc_asset_index_subject(world->node.replica, fc_span_str(THING), nullptr, stop, &seen),
         FC_E_CLOSED);
     assert_int_equal(seen.count, 1);
     /* its own id is found in the replica, and is no other name of it */
     fc_test_publish_one(&world->node, &world->acme, THING, "{\"id\":\"" THING "\"}");
-    assert_int_equal(about(world, THING, NULL), 2);
+    assert_int_equal(about(world, THING, nullptr), 2);
     /* what it says now counts, once */
     put(world, 1, THING, 2);
     publish(world, &world->acme);
@@ -153,11 +153,11 @@ static void many_about_one_have_a_bound(void **state)
 static unsigned with_content(struct world *world, const char *first, const char *second,
                              const struct fc_test_party *party)
 {
-    struct seen seen = {0};
+    struct seen seen = {};
     const struct fc_hash hashes[2] = {fc_sha256(fc_span_str(first)),
                                       fc_sha256(fc_span_str(second))};
-    assert_ok(fc_asset_index_hashes(world->node.replica, hashes, 2, party ? &party->id : NULL, see,
-                                    &seen));
+    assert_ok(fc_asset_index_hashes(world->node.replica, hashes, 2, party ? &party->id : nullptr,
+                                    see, &seen));
     return seen.count;
 }
 
@@ -176,12 +176,12 @@ static void short_hashes_are_verified(void **state)
     fc_test_batch_put(&world->batch, "urn:text", texts[0]);
     publish(world, &world->acme);
     for (unsigned round = 0; round < 2; round++) { /* the second after a merge */
-        assert_int_equal(about(world, subjects[0], NULL), 1);
-        assert_int_equal(about(world, subjects[1], NULL), 0);
-        assert_int_equal(with_content(world, texts[1], texts[0], NULL), 1);
+        assert_int_equal(about(world, subjects[0], nullptr), 1);
+        assert_int_equal(about(world, subjects[1], nullptr), 0);
+        assert_int_equal(with_content(world, texts[1], texts[0], nullptr), 1);
         assert_int_equal(with_content(world, texts[0], "other", &world->acme), 1);
         assert_int_equal(with_content(world, texts[0], "other", &world->other), 0);
-        assert_int_equal(with_content(world, texts[1], "other", NULL), 0);
+        assert_int_equal(with_content(world, texts[1], "other", nullptr), 0);
         for (unsigned i = 1; i < FC_ASSETS_FOUND_MAX; i++) {
             put(world, i, THING, round);
             if (i % 200 == 0 || i + 1 == FC_ASSETS_FOUND_MAX)
@@ -189,18 +189,18 @@ static void short_hashes_are_verified(void **state)
         }
     }
     fc_test_publish_one(&world->node, &world->acme, "urn:text", "other");
-    assert_int_equal(with_content(world, texts[0], texts[1], NULL), 0);
-    assert_int_equal(with_content(world, texts[0], "other", NULL), 1);
+    assert_int_equal(with_content(world, texts[0], texts[1], nullptr), 0);
+    assert_int_equal(with_content(world, texts[0], "other", nullptr), 1);
 }
 
 static void without_an_index_nothing_is_known(void **state)
 {
     struct world *world = *state;
-    struct seen seen = {0};
+    struct seen seen = {};
     fc_test_node_finish(&world->node);
     fc_test_node_init(&world->node, FC_TEST_MEMORY, &world->fed, "node");
     assert_int_equal(
-        fc_asset_index_subject(world->node.replica, fc_span_str(THING), NULL, see, &seen),
+        fc_asset_index_subject(world->node.replica, fc_span_str(THING), nullptr, see, &seen),
         FC_E_MISSING);
 }
 
@@ -212,5 +212,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(short_hashes_are_verified, setup, teardown),
         cmocka_unit_test_setup_teardown(without_an_index_nothing_is_known, setup, teardown),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

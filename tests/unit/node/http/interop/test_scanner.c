@@ -46,7 +46,7 @@ static enum fc_err add(struct fc_scanner *scanner, struct job *job)
 static void rest(unsigned *tries)
 {
     assert_true(++*tries < 120 * 1000);
-    nanosleep(&(struct timespec){.tv_nsec = 1000 * 1000}, NULL);
+    nanosleep(&(struct timespec){.tv_nsec = 1000 * 1000}, nullptr);
 }
 
 static void a_full_queue_refuses_until_a_task_ends_or_is_released(void **state)
@@ -101,5 +101,5 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_full_queue_refuses_until_a_task_ends_or_is_released),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

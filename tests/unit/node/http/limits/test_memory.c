@@ -98,5 +98,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(uploads_leave_room_for_responses, setup, teardown),
         cmocka_unit_test_setup_teardown(one_response_may_exceed_a_share, setup, teardown),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

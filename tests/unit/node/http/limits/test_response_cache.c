@@ -24,7 +24,7 @@ static void keep(struct fc_response_cache *answers, struct fc_hash asked, struct
 static bool has(struct fc_response_cache *answers, struct fc_hash asked, uint64_t now_us,
                 struct fc_span expected)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     unsigned form = 0;
     bool found = fc_response_cache_find(answers, &asked, now_us, &bytes, &form);
     assert_true(!found || (form == 2 && fc_span_eq(fc_buf_span(&bytes), expected)));
@@ -34,8 +34,8 @@ static bool has(struct fc_response_cache *answers, struct fc_hash asked, uint64_
 
 static int begin(void **state)
 {
-    struct fc_response_cache *answers = NULL;
-    enum fc_err err = fc_response_cache_create(NULL, &answers);
+    struct fc_response_cache *answers = nullptr;
+    enum fc_err err = fc_response_cache_create(nullptr, &answers);
     *state = answers;
     return err;
 }
@@ -96,5 +96,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(questions_of_one_place_are_told_apart, begin, end),
         cmocka_unit_test_setup_teardown(the_oldest_make_room, begin, end),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

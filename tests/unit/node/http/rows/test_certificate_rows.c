@@ -54,7 +54,7 @@ static struct fc_fact_rows rows_of(const struct fc_description *about, bool for_
 /* Compares what the command line prints: all the rows, or the card's line. */
 static void assert_printed(const struct fc_description *about, bool for_card, const char *wanted)
 {
-    char *text = NULL;
+    char *text = nullptr;
     size_t len = 0;
     struct fc_fact_rows rows = rows_of(about, for_card);
     FILE *out = open_memstream(&text, &len);
@@ -215,5 +215,5 @@ int main(void)
         cmocka_unit_test(the_words_of_a_register_stay_text),
         cmocka_unit_test(linked_entries_lead_to_their_pages),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -36,7 +36,7 @@ static void assert_row(const struct fc_description *about, const char *language,
                        const char *wanted)
 {
     struct fc_fact_rows rows = rows_of(about, language);
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     for (uint32_t i = 0; i < rows.count; i++) {
         const struct fc_fact_row *row = &rows.list[i];
         for (uint32_t k = 0; strcmp(row->name, name) == 0 && k < row->count; k++) {
@@ -58,7 +58,7 @@ static void describe(const char *members, struct fc_document *out)
                    members);
     for (char *quote = text; (quote = strchr(quote, '\''));)
         *quote = '"';
-    assert_int_equal(fc_document_describe(fc_span_str(text), out, NULL), FC_OK);
+    assert_int_equal(fc_document_describe(fc_span_str(text), out, nullptr), FC_OK);
 }
 
 static void prices_are_in_the_readers_format(void **state)
@@ -98,7 +98,7 @@ static void periods_are_in_words(void **state)
         {"en", "P1Y2M", "Notice period: P1Y2M"},    {"en", "Promptly", "Notice period: Promptly"}};
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct fc_description about = {0};
+        struct fc_description about = {};
         about.exit_terms[FC_EXIT_TERM_NOTICE] = (struct fc_desc_strings){&cases[i][1], 1};
         assert_row(&about, cases[i][0], "exit", cases[i][2]);
     }
@@ -117,7 +117,7 @@ static void rows_become_markup(void **state)
              "'rightOperand':['EU','NO']}}}",
              &document);
     struct fc_fact_rows rows = rows_of(&document.about, "de");
-    fc_page_facts(&page, &document.about, &rows, fc_span(NULL, 0), fc_span(NULL, 0));
+    fc_page_facts(&page, &document.about, &rows, fc_span(nullptr, 0), fc_span(nullptr, 0));
     assert_text(&page.main, "<dl class=\"facts card\">\n"
                             "<dt>Kontakt</dt><dd>C<br><a rel=\"nofollow ugc noreferrer noopener\" "
                             "href=\"mailto:c%26cc%3Dd@a.example\">c&amp;cc=d@a.example</a></dd>\n"
@@ -143,8 +143,8 @@ static void a_dataset_without_a_licence_says_so(void **state)
 
 static void codes_have_names_or_are_left_out(void **state)
 {
-    static const struct fc_desc_text france = {"FR", NULL}, canton = {"ZG", NULL},
-                                     africa = {"Africa", NULL};
+    static const struct fc_desc_text france = {"FR", nullptr}, canton = {"ZG", nullptr},
+                                     africa = {"Africa", nullptr};
     const struct fc_desc_value themes[] = {
         {.iri = "http://inspire.ec.europa.eu/theme/cp"},
         {.iri = "http://inspire.ec.europa.eu/metadata-codelist/TopicCategory/planningCadastre"},
@@ -173,7 +173,7 @@ static void a_card_counts_each_country_once(void **state)
         {.country = "IT"}, {.country = "PL"}, {.country = "US"}, {.role = 1, .country = "US"}};
     const struct fc_description about = {.jurisdictions = {items, 8}};
     struct fc_fact_rows rows = rows_of(&about, "en");
-    const char *more = NULL;
+    const char *more = nullptr;
     (void)state;
     for (uint32_t i = 0; i < rows.count && !more; i++)
         if (rows.list[i].card.count > 0)
@@ -193,5 +193,5 @@ int main(void)
         cmocka_unit_test(codes_have_names_or_are_left_out),
         cmocka_unit_test(a_card_counts_each_country_once),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -248,7 +248,7 @@ static const struct expectation *expectation_of(const struct fc_http_route *rout
         if (strcmp(expectations[i].route, name) == 0)
             return &expectations[i];
     print_error("add to expectations[] who may use \"%s\"\n", name);
-    return NULL;
+    return nullptr;
 }
 
 /* Names participant A, and otherwise things that do not exist, so that nothing is changed. */
@@ -271,7 +271,7 @@ static void write_request(const struct fc_http_route *route, char request[400])
 
 static bool is_refused(const char *request, const char *headers)
 {
-    int status = running_ask(&node, request, headers, NULL);
+    int status = running_ask(&node, request, headers, nullptr);
     return status == 401 || status == 403;
 }
 
@@ -322,7 +322,7 @@ static void every_route_is_listed(void **state)
     (void)state;
     for (const struct fc_http_group *const *group = fc_http_groups; *group; group++)
         for (size_t i = 0; i < (*group)->count; i++, routes++)
-            listed += expectation_of(&(*group)->routes[i]) != NULL;
+            listed += expectation_of(&(*group)->routes[i]) != nullptr;
     assert_int_equal(listed, routes);
     assert_int_equal(routes, EXPECTATIONS);
 }
@@ -339,7 +339,7 @@ static void signed_in_routes_are_off_by_default(void **state)
                 !(route->flags & FC_HTTP_IF_SIGN_IN))
                 continue;
             write_request(route, request);
-            running_ask(&node, request, "Authorization: Bearer $\r\n", NULL);
+            running_ask(&node, request, "Authorization: Bearer $\r\n", nullptr);
             expect(strstr(node.answer, "\"code\":\"DISABLED\""), "on", PUBLISHER_ANY, request);
             off++;
         }
@@ -418,7 +418,7 @@ static int ask_as(enum role role, const char *request, const char *more)
     char headers[500];
     snprintf(headers, sizeof headers, "%s%s%s%s", more, role ? "Authorization: Bearer " : "",
              tokens[role], role ? "\r\n" : "");
-    return running_ask(&node, request, headers, NULL);
+    return running_ask(&node, request, headers, nullptr);
 }
 
 static void expect_no_secret(enum role role, const char *request)
@@ -477,24 +477,25 @@ static void a_private_node_shows_strangers_nothing(void **state)
 static void a_private_node_leads_to_the_sign_in(void **state)
 {
     static const struct running_case cases[] = {
-        {"GET /search?q=a+b&lang=de", "Accept: text/html\r\n", NULL, 303,
+        {"GET /search?q=a+b&lang=de", "Accept: text/html\r\n", nullptr, 303,
          "Location: /account?next=%2Fsearch%3Fq%3Da%2Bb%26lang%3Dde\r"},
-        {"GET /no/such/page", "Accept: text/html\r\n", NULL, 303, "Location: /account?next="},
-        {"GET /account", "Accept: text/html\r\n", NULL, 200, "<h1>"},
-        {"GET /v1/session", NULL, NULL, 200, "\"private\":true,\"may_read\":false"},
-        {"GET /v1/search", NULL, NULL, 401, "WWW-Authenticate: Bearer"},
-        {"POST /dsp/2025-1/catalog/request", NULL, "{}", 401, "CatalogError"},
-        {"GET /xfsc/assets", NULL, NULL, 401, "\"code\":\"unauthorized\""},
-        {"OPTIONS /v1/participants/@/entries/#", NULL, NULL, 204, "Allow: "},
-        {"GET /healthz", NULL, NULL, 200, "ok"},
+        {"GET /no/such/page", "Accept: text/html\r\n", nullptr, 303, "Location: /account?next="},
+        {"GET /account", "Accept: text/html\r\n", nullptr, 200, "<h1>"},
+        {"GET /v1/session", nullptr, nullptr, 200, "\"private\":true,\"may_read\":false"},
+        {"GET /v1/search", nullptr, nullptr, 401, "WWW-Authenticate: Bearer"},
+        {"POST /dsp/2025-1/catalog/request", nullptr, "{}", 401, "CatalogError"},
+        {"GET /xfsc/assets", nullptr, nullptr, 401, "\"code\":\"unauthorized\""},
+        {"OPTIONS /v1/participants/@/entries/#", nullptr, nullptr, 204, "Allow: "},
+        {"GET /healthz", nullptr, nullptr, 200, "ok"},
     };
     (void)state;
     signed_in_restart(&node, "http: {listen: '127.0.0.1:0', private: true}");
     RUNNING_HOLDS(&node, cases);
     signed_in_start(&node, tokens[READER], &sessions[READER]);
     for (int i = 0; i < 3; i++) /* often enough for the response cache */
-        assert_int_equal(running_ask(&node, "GET /v1/search", sessions[READER].cookie, NULL), 200);
-    assert_int_equal(running_ask(&node, "GET /v1/search", NULL, NULL), 401);
+        assert_int_equal(running_ask(&node, "GET /v1/search", sessions[READER].cookie, nullptr),
+                         200);
+    assert_int_equal(running_ask(&node, "GET /v1/search", nullptr, nullptr), 401);
 }
 
 static int set_up(void **state)

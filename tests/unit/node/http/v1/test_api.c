@@ -16,22 +16,22 @@
 static void the_node_says_how_it_is(void **state)
 {
     static const struct running_case cases[] = {
-        {"GET /healthz", NULL, NULL, 200, ""},
-        {"GET /readyz", NULL, NULL, 200, ""},
-        {"GET /metrics", NULL, NULL, 200, "\nfedcat_participants 1\n"},
-        {"GET /v1", NULL, NULL, 200, "\"search\":\"/v1/search\""},
-        {"GET /v1/status", NULL, NULL, 200, "\"sync\":\"no peers\""},
-        {"GET /v1/peers", NULL, NULL, 200, "{\"peers\":[]}"},
-        {"GET /v1/nodes", NULL, NULL, 200, "\"nodes\":["},
-        {"GET /v1/sources", NULL, NULL, 200, "{\"sources\":[]}"},
-        {"GET /v1/sources/none", NULL, NULL, 404, "see /v1/sources"},
-        {"GET /sources", "Accept-Language: de\r\n", NULL, 200, "<h1>Quellen</h1>"},
-        {"GET /sources/none", NULL, NULL, 404, "<!doctype html>"},
-        {"GET /v1/openapi.json", NULL, NULL, 200, "\"openapi\": \"3.1.0\""},
-        {"GET /v1/charter", NULL, NULL, 200, "Test"},
-        {"GET /v1/none", NULL, NULL, 404, "/v1/openapi.json"},
-        {"GET /v1/none", "Accept: text/html\r\n", NULL, 404, "<!doctype html>"},
-        {"POST /v1/status", NULL, "{}", 405, "Allow: GET"},
+        {"GET /healthz", nullptr, nullptr, 200, ""},
+        {"GET /readyz", nullptr, nullptr, 200, ""},
+        {"GET /metrics", nullptr, nullptr, 200, "\nfedcat_participants 1\n"},
+        {"GET /v1", nullptr, nullptr, 200, "\"search\":\"/v1/search\""},
+        {"GET /v1/status", nullptr, nullptr, 200, "\"sync\":\"no peers\""},
+        {"GET /v1/peers", nullptr, nullptr, 200, "{\"peers\":[]}"},
+        {"GET /v1/nodes", nullptr, nullptr, 200, "\"nodes\":["},
+        {"GET /v1/sources", nullptr, nullptr, 200, "{\"sources\":[]}"},
+        {"GET /v1/sources/none", nullptr, nullptr, 404, "see /v1/sources"},
+        {"GET /sources", "Accept-Language: de\r\n", nullptr, 200, "<h1>Quellen</h1>"},
+        {"GET /sources/none", nullptr, nullptr, 404, "<!doctype html>"},
+        {"GET /v1/openapi.json", nullptr, nullptr, 200, "\"openapi\": \"3.1.0\""},
+        {"GET /v1/charter", nullptr, nullptr, 200, "Test"},
+        {"GET /v1/none", nullptr, nullptr, 404, "/v1/openapi.json"},
+        {"GET /v1/none", "Accept: text/html\r\n", nullptr, 404, "<!doctype html>"},
+        {"POST /v1/status", nullptr, "{}", 405, "Allow: GET"},
     };
     RUNNING_HOLDS(*state, cases);
 }
@@ -39,25 +39,26 @@ static void the_node_says_how_it_is(void **state)
 static void entries_are_read(void **state)
 {
     static const struct running_case cases[] = {
-        {"GET /v1/entries?key=https://x.example/1", NULL, NULL, 200,
+        {"GET /v1/entries?key=https://x.example/1", nullptr, nullptr, 200,
          "\r\n\r\n{\"id\":\"https://x.example/1\",\"type\":\"x\"}"},
-        {"GET /v1/entries?key=https%3A%2F%2Fx.example%2F1", NULL, NULL, 200, "\"type\":\"x\""},
-        {"GET /v1/entries?key=https://x.example/2", NULL, NULL, 404, ""},
-        {"GET /v1/entries", NULL, NULL, 400, "\\\"key\\\" must be an entry's IRI"},
-        {"GET /v1/participants/@/entries", NULL, NULL, 200, "https://x.example/1"},
-        {"GET /v1/participants/@/entries?limit=0", NULL, NULL, 400, "limit"},
-        {"GET /v1/participants/@/entries?after=x", NULL, NULL, 400, "after"},
-        {"GET /v1/participants/@/entries/#", NULL, NULL, 200, "\"type\":\"x\""},
-        {"HEAD /v1/participants/@/entries/#", NULL, NULL, 200, "Content-Length: 39\r\n"},
-        {"GET /v1/participants/@/entries/#/meta", NULL, NULL, 200, "\"status\":\"active\""},
-        {"GET /v1/participants/@/entries/#/proof", NULL, NULL, 200, ""},
-        {"GET /v1/participants/@/entries/" ZEROS, NULL, NULL, 404, ""},
-        {"GET /v1/participants/@/entries/" ZEROS "/meta", NULL, NULL, 404, ""},
-        {"GET /v1/participants/@/entries/12", NULL, NULL, 400, "64"},
-        {"GET /v1/participants/" ZEROS "/entries/#", NULL, NULL, 404, ""},
-        {"GET /v1/participants/" ZEROS "/entries", NULL, NULL, 404, ""},
-        {"GET /v1/participants/@/proof?key=https://x.example/2", NULL, NULL, 200, ""},
-        {"GET /v1/participants/@/proof", NULL, NULL, 400, "key"},
+        {"GET /v1/entries?key=https%3A%2F%2Fx.example%2F1", nullptr, nullptr, 200,
+         "\"type\":\"x\""},
+        {"GET /v1/entries?key=https://x.example/2", nullptr, nullptr, 404, ""},
+        {"GET /v1/entries", nullptr, nullptr, 400, "\\\"key\\\" must be an entry's IRI"},
+        {"GET /v1/participants/@/entries", nullptr, nullptr, 200, "https://x.example/1"},
+        {"GET /v1/participants/@/entries?limit=0", nullptr, nullptr, 400, "limit"},
+        {"GET /v1/participants/@/entries?after=x", nullptr, nullptr, 400, "after"},
+        {"GET /v1/participants/@/entries/#", nullptr, nullptr, 200, "\"type\":\"x\""},
+        {"HEAD /v1/participants/@/entries/#", nullptr, nullptr, 200, "Content-Length: 39\r\n"},
+        {"GET /v1/participants/@/entries/#/meta", nullptr, nullptr, 200, "\"status\":\"active\""},
+        {"GET /v1/participants/@/entries/#/proof", nullptr, nullptr, 200, ""},
+        {"GET /v1/participants/@/entries/" ZEROS, nullptr, nullptr, 404, ""},
+        {"GET /v1/participants/@/entries/" ZEROS "/meta", nullptr, nullptr, 404, ""},
+        {"GET /v1/participants/@/entries/12", nullptr, nullptr, 400, "64"},
+        {"GET /v1/participants/" ZEROS "/entries/#", nullptr, nullptr, 404, ""},
+        {"GET /v1/participants/" ZEROS "/entries", nullptr, nullptr, 404, ""},
+        {"GET /v1/participants/@/proof?key=https://x.example/2", nullptr, nullptr, 200, ""},
+        {"GET /v1/participants/@/proof", nullptr, nullptr, 400, "key"},
     };
     RUNNING_HOLDS(*state, cases);
 }
@@ -65,21 +66,21 @@ static void entries_are_read(void **state)
 static void participants_and_records_are_read(void **state)
 {
     static const struct running_case cases[] = {
-        {"GET /v1/participants", NULL, NULL, 200, "\"name\":\"Nimbus Cloud\""},
-        {"GET /v1/participants/@", NULL, NULL, 200, "\"name\":\"Nimbus Cloud\""},
-        {"GET /v1/participants/" ZEROS, NULL, NULL, 404, ""},
-        {"GET /v1/participants/Nimbus", NULL, NULL, 400, "listed by /v1/participants"},
-        {"GET /v1/participants/@/history", NULL, NULL, 200, "\"version\":\"1.1\""},
-        {"GET /v1/participants/@/history?below=1.1", NULL, NULL, 200, "[]"},
-        {"GET /v1/participants/@/history?below=x", NULL, NULL, 400, "below"},
-        {"GET /v1/participants/" ZEROS "/history", NULL, NULL, 404, ""},
-        {"GET /v1/records/" ZEROS, NULL, NULL, 404, ""},
-        {"GET /v1/changes", NULL, NULL, 200, "\"type\":\"certificate\""},
-        {"GET /v1/changes?after=x", NULL, NULL, 400, "after"},
-        {"GET /v1/changes?limit=1", NULL, NULL, 200, "\"type\":\"charter\""},
-        {"GET /v1/changes?signed=1", NULL, NULL, 200, "\"as_signed\":{\"record\":\""},
-        {"GET /v1/changes?signed=2", NULL, NULL, 400, "signed"},
-        {"GET /v1/search?open=1&restricted=0&conforms=1", NULL, NULL, 200, ""},
+        {"GET /v1/participants", nullptr, nullptr, 200, "\"name\":\"Nimbus Cloud\""},
+        {"GET /v1/participants/@", nullptr, nullptr, 200, "\"name\":\"Nimbus Cloud\""},
+        {"GET /v1/participants/" ZEROS, nullptr, nullptr, 404, ""},
+        {"GET /v1/participants/Nimbus", nullptr, nullptr, 400, "listed by /v1/participants"},
+        {"GET /v1/participants/@/history", nullptr, nullptr, 200, "\"version\":\"1.1\""},
+        {"GET /v1/participants/@/history?below=1.1", nullptr, nullptr, 200, "[]"},
+        {"GET /v1/participants/@/history?below=x", nullptr, nullptr, 400, "below"},
+        {"GET /v1/participants/" ZEROS "/history", nullptr, nullptr, 404, ""},
+        {"GET /v1/records/" ZEROS, nullptr, nullptr, 404, ""},
+        {"GET /v1/changes", nullptr, nullptr, 200, "\"type\":\"certificate\""},
+        {"GET /v1/changes?after=x", nullptr, nullptr, 400, "after"},
+        {"GET /v1/changes?limit=1", nullptr, nullptr, 200, "\"type\":\"charter\""},
+        {"GET /v1/changes?signed=1", nullptr, nullptr, 200, "\"as_signed\":{\"record\":\""},
+        {"GET /v1/changes?signed=2", nullptr, nullptr, 400, "signed"},
+        {"GET /v1/search?open=1&restricted=0&conforms=1", nullptr, nullptr, 200, ""},
     };
     RUNNING_HOLDS(*state, cases);
 }
@@ -87,26 +88,27 @@ static void participants_and_records_are_read(void **state)
 static void searches_are_answered(void **state)
 {
     static const struct running_case cases[] = {
-        {"GET /v1/search", NULL, NULL, 200, "\"total\":1"},
-        {"GET /v1/search?q=example", NULL, NULL, 200, "\"total\":1"},
-        {"GET /v1/search?q=nothing", NULL, NULL, 200, "\"total\":0"},
-        {"GET /v1/search?facets=state", NULL, NULL, 200, "\"value\":\"active\""},
-        {"GET /v1/search?facets=colour", NULL, NULL, 400, "facets"},
-        {"GET /v1/search?limit=many", NULL, NULL, 400,
+        {"GET /v1/search", nullptr, nullptr, 200, "\"total\":1"},
+        {"GET /v1/search?q=example", nullptr, nullptr, 200, "\"total\":1"},
+        {"GET /v1/search?q=nothing", nullptr, nullptr, 200, "\"total\":0"},
+        {"GET /v1/search?facets=state", nullptr, nullptr, 200, "\"value\":\"active\""},
+        {"GET /v1/search?facets=colour", nullptr, nullptr, 400, "facets"},
+        {"GET /v1/search?limit=many", nullptr, nullptr, 400,
          "\\\"limit\\\" must be an integer from 0 to 200"},
-        {"GET /v1/search?limit=201", NULL, NULL, 400, "limit"},
-        {"GET /v1/search?sort=size", NULL, NULL, 400, "sort"},
-        {"GET /v1/search?next=x", NULL, NULL, 400, ""},
-        {"GET /v1/search?country=Frankreich", NULL, NULL, 200, "\"total\":"},
-        {"GET /v1/search?country=Frankrich", NULL, NULL, 400, "not \\\"Frankrich\\\""},
-        {"GET /v1/search.atom?country=Frankrich", NULL, NULL, 400, "not \\\"Frankrich\\\""},
-        {"GET /v1/search?participant=nimbus", NULL, NULL, 200, "\"page\":\"/entry/"},
-        {"GET /v1/search?participant=alpha", NULL, NULL, 200, "\"total\":0"},
-        {"GET /v1/search?type=x", NULL, NULL, 400, "\"type\\\". Supported parameters: kind, "},
+        {"GET /v1/search?limit=201", nullptr, nullptr, 400, "limit"},
+        {"GET /v1/search?sort=size", nullptr, nullptr, 400, "sort"},
+        {"GET /v1/search?next=x", nullptr, nullptr, 400, ""},
+        {"GET /v1/search?country=Frankreich", nullptr, nullptr, 200, "\"total\":"},
+        {"GET /v1/search?country=Frankrich", nullptr, nullptr, 400, "not \\\"Frankrich\\\""},
+        {"GET /v1/search.atom?country=Frankrich", nullptr, nullptr, 400, "not \\\"Frankrich\\\""},
+        {"GET /v1/search?participant=nimbus", nullptr, nullptr, 200, "\"page\":\"/entry/"},
+        {"GET /v1/search?participant=alpha", nullptr, nullptr, 200, "\"total\":0"},
+        {"GET /v1/search?type=x", nullptr, nullptr, 400,
+         "\"type\\\". Supported parameters: kind, "},
         /* told as far as there is room, and no half of a character */
         {"GET /v1/search?x\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9"
          "\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9=1",
-         NULL, NULL, 400, "\u00e9\u00e9\\\". Supported"},
+         nullptr, nullptr, 400, "\u00e9\u00e9\\\". Supported"},
         {"POST /v1/search", "Content-Type: application/json\r\n", "{\"q\":\"example\"}", 200,
          "\"total\":1"},
         {"POST /v1/search", "Content-Type: application/json\r\n", "{\"q\":", 400, ""},
@@ -136,15 +138,15 @@ static void presentations_and_envelopes_are_taken(void **state)
     static const struct running_case cases[] = {
         {"POST /v1/participants/@/entries", TOKEN "Content-Type: application/vp\r\n", presentation,
          200, "\"changed\":true"},
-        {"GET /v1/entries?key=https://x.example/p", NULL, NULL, 200,
+        {"GET /v1/entries?key=https://x.example/p", nullptr, nullptr, 200,
          "Content-Type: application/vp\r\n"},
         {"POST /v1/participants/@/entries", TOKEN "Content-Type: application/vc\r\n", alone, 200,
          "\"changed\":true"},
-        {"GET /v1/entries?key=https://x.example/e", NULL, NULL, 200,
+        {"GET /v1/entries?key=https://x.example/e", nullptr, nullptr, 200,
          "Content-Type: application/vc\r\n"},
         {"POST /v1/participants/@/entries", TOKEN "Content-Type: application/vp\r\n", both, 200,
          "\"changed\":true"},
-        {"GET /v1/entries?key=https://x.example/e", NULL, NULL, 200,
+        {"GET /v1/entries?key=https://x.example/e", nullptr, nullptr, 200,
          "Content-Type: application/vp\r\n"},
     };
     RUNNING_HOLDS(*state, cases);
@@ -154,7 +156,7 @@ static void writing_takes_a_token_and_a_document(void **state)
 {
     static const char offer[] = "{\"id\":\"https://x.example/new\",\"type\":\"x\"}";
     static const struct running_case cases[] = {
-        {"POST /v1/participants/@/entries", NULL, offer, 401, "WWW-Authenticate: Bearer"},
+        {"POST /v1/participants/@/entries", nullptr, offer, 401, "WWW-Authenticate: Bearer"},
         {"POST /v1/participants/@/entries", "Authorization: Bearer fedcat_0\r\n", offer, 401, ""},
         {"POST /v1/participants/@/entries", "Authorization: Basic $\r\n", offer, 401, ""},
         {"POST /v1/participants/" ZEROS "/entries", TOKEN, offer, 404, ""},
@@ -179,11 +181,11 @@ static void writing_takes_a_token_and_a_document(void **state)
          "no such entry"},
         {"PUT /v1/participants/@/entries/#/status", TOKEN, "{\"status\":\"ended\"}", 200,
          "\"changed\":true"},
-        {"GET /v1/participants/@/entries/#/meta", NULL, NULL, 200, "\"status\":\"ended\""},
-        {"DELETE /v1/participants/@/entries/" ZEROS, TOKEN, NULL, 404, "no such entry"},
-        {"DELETE /v1/participants/@/entries/#", NULL, NULL, 401, ""},
-        {"DELETE /v1/participants/@/entries/#", TOKEN, NULL, 200, "\"changed\":true"},
-        {"GET /v1/participants/@/entries/#", NULL, NULL, 404, ""},
+        {"GET /v1/participants/@/entries/#/meta", nullptr, nullptr, 200, "\"status\":\"ended\""},
+        {"DELETE /v1/participants/@/entries/" ZEROS, TOKEN, nullptr, 404, "no such entry"},
+        {"DELETE /v1/participants/@/entries/#", nullptr, nullptr, 401, ""},
+        {"DELETE /v1/participants/@/entries/#", TOKEN, nullptr, 200, "\"changed\":true"},
+        {"GET /v1/participants/@/entries/#", nullptr, nullptr, 404, ""},
     };
     RUNNING_HOLDS(*state, cases);
 }
@@ -191,10 +193,10 @@ static void writing_takes_a_token_and_a_document(void **state)
 static void what_was_signed_elsewhere_is_looked_at(void **state)
 {
     static const struct running_case cases[] = {
-        {"POST /v1/deltas", NULL, "no delta", 400, "not a signed delta"},
-        {"POST /v1/records", NULL, "no record", 400, "not a record"},
-        {"POST /v1/applications", NULL, "no record", 400, ""},
-        {"POST /v1/records", NULL, NULL, 400, ""},
+        {"POST /v1/deltas", nullptr, "no delta", 400, "not a signed delta"},
+        {"POST /v1/records", nullptr, "no record", 400, "not a record"},
+        {"POST /v1/applications", nullptr, "no record", 400, ""},
+        {"POST /v1/records", nullptr, nullptr, 400, ""},
     };
     RUNNING_HOLDS(*state, cases);
 }
@@ -219,7 +221,7 @@ static void what_was_signed_elsewhere_is_taken_in(void **state)
         {"/v1/applications", "app.fcr", 202, "is waiting for the governors"},
     };
     static const struct running_case after[] = {
-        {"GET /v1/entries?key=https://x.example/more", NULL, NULL, 200, "\"type\":\"x\""},
+        {"GET /v1/entries?key=https://x.example/more", nullptr, nullptr, 200, "\"type\":\"x\""},
     };
     command_file(&node->shell, "more.json", "{\"id\":\"https://x.example/more\",\"type\":\"x\"}");
     COMMANDS_HOLD(&node->shell, cases);

@@ -68,5 +68,5 @@ int main(void)
         FC_TEST_ON(test_the_number_has_index_and_tag, "", 0),
         FC_TEST_ON(test_reading, "", 0),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

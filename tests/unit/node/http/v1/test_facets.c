@@ -76,7 +76,7 @@ static void texts_follow_the_table(void **state)
 static void quantities_follow_the_table(void **state)
 {
     static const char *const path = "node/http/v1/openapi.json";
-    struct fc_buf texts[3] = {0};
+    struct fc_buf texts[3] = {};
     (void)state;
     fc_buf_text(&texts[0], FC_ATTRIBUTE_TABLE(ATTRIBUTE));
     for (unsigned i = 0; i < FC_ATTRIBUTES; i++) {
@@ -134,5 +134,5 @@ int main(void)
     const struct CMUnitTest tests[] = {cmocka_unit_test(texts_follow_the_table),
                                        cmocka_unit_test(quantities_follow_the_table),
                                        cmocka_unit_test(numbers_never_change)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

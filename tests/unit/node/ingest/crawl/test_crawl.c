@@ -53,14 +53,14 @@ static void answer(struct server *server, int fd, const char *request)
 static void *serve(void *ctx)
 {
     struct server *server = ctx;
-    for (int fd; (fd = accept(server->fd, NULL, NULL)) >= 0; close(fd)) {
+    for (int fd; (fd = accept(server->fd, nullptr, nullptr)) >= 0; close(fd)) {
         char request[2000];
         ssize_t len = recv(fd, request, sizeof request - 1, 0);
         request[len > 0 ? len : 0] = 0;
         if (len > 6)
             answer(server, fd, request);
     }
-    return NULL;
+    return nullptr;
 }
 
 static void start(struct server *server)
@@ -73,13 +73,13 @@ static void start(struct server *server)
     assert_int_equal(listen(server->fd, 8), 0);
     assert_int_equal(getsockname(server->fd, (struct sockaddr *)&at, &len), 0);
     server->port = ntohs(at.sin_port);
-    assert_int_equal(pthread_create(&server->thread, NULL, serve, server), 0);
+    assert_int_equal(pthread_create(&server->thread, nullptr, serve, server), 0);
 }
 
 static void stop(struct server *server)
 {
     shutdown(server->fd, SHUT_RDWR); /* which ends accept() */
-    pthread_join(server->thread, NULL);
+    pthread_join(server->thread, nullptr);
     close(server->fd);
 }
 
@@ -113,7 +113,7 @@ static void visit(struct server *server, const struct fc_harvester *kind, const 
     server->asked[0] = 0;
     assert_int_equal(fc_crawl_run(&setup, &made, &fault), FC_OK);
     for (size_t i = 0; i < made.count && !made.unchanged; i++) {
-        struct fc_spill_text body = {0};
+        struct fc_spill_text body = {};
         if (made.pages[i].lost)
             continue;
         assert_int_equal(fc_crawl_read_body(&made, &made.pages[i], &body), FC_OK);
@@ -157,5 +157,5 @@ static void only_what_changed_is_got_again(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(only_what_changed_is_got_again)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -85,16 +85,16 @@ static void pages_lead_on(void **state)
         {"?page=3", "https://data.example/catalog.ttl?page=3"},
         {"https://other.example/more.ttl", "https://other.example/more.ttl"},
         {"http://data.example/catalog.ttl?page=2", "https://data.example/catalog.ttl?page=2"},
-        {"http://[", NULL},
+        {"http://[", nullptr},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct fc_crawl_page *pages = NULL;
+        struct fc_crawl_page *pages = nullptr;
         size_t count = 0, cap = 0;
         assert_int_equal(fc_page_list_add(&pages, &count, &cap, from), FC_OK);
         for (int twice = 0; twice < 2; twice++)
             assert_int_equal(fc_links_add(&pages[0], from, cases[i].address), FC_OK);
-        assert_int_equal(pages[0].link_count, cases[i].link != NULL);
+        assert_int_equal(pages[0].link_count, cases[i].link != nullptr);
         if (cases[i].link)
             assert_string_equal(pages[0].links[0], cases[i].link);
         fc_page_list_free(pages, count);
@@ -109,8 +109,8 @@ static void an_answer_tells_its_kind(void **state)
     } cases[] = {
         {"text/turtle", "@prefix dcat: <http://www.w3.org/ns/dcat#> . <a> a dcat:Catalog .",
          "dcat"},
-        {"text/turtle", "<a> <b> <c> .", NULL},
-        {"text/html", "<html>dcat: is what we offer</html>", NULL},
+        {"text/turtle", "<a> <b> <c> .", nullptr},
+        {"text/html", "<html>dcat: is what we offer</html>", nullptr},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
@@ -120,7 +120,7 @@ static void an_answer_tells_its_kind(void **state)
                                             .next_link = "",
                                             .body = fc_span_str(cases[i].body)};
         const struct fc_harvester *kind = fc_harvester_of(&page);
-        assert_ptr_equal(kind, cases[i].kind ? fc_harvester(cases[i].kind) : NULL);
+        assert_ptr_equal(kind, cases[i].kind ? fc_harvester(cases[i].kind) : nullptr);
     }
     assert_ptr_equal(fc_harvester(""), &fc_dcat_harvester);
     assert_null(fc_harvester("gopher"));
@@ -134,5 +134,5 @@ int main(void)
         cmocka_unit_test(pages_lead_on),
         cmocka_unit_test(an_answer_tells_its_kind),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -30,7 +30,7 @@ static void leads_to(const char *url, const char *from, const char *link, const 
     char all[2000] = "";
     const struct fc_source_page page = {url, from, "application/json", link, fc_span_str(body)};
     const struct fc_source_link_sink leads = {all, append};
-    fc_dataspace_harvester.find_next_pages(NULL, &page, &leads);
+    fc_dataspace_harvester.find_next_pages(nullptr, &page, &leads);
     assert_string_equal(all, expected);
 }
 
@@ -100,16 +100,16 @@ static void full_pages_go_on(void **state)
     struct fc_source_page page = {REQUEST "#2025-1,0,0,", REQUEST, "", "",
                                   fc_span_str(full_page("z"))};
     const struct fc_source_link_sink leads = {all, append}, more = {again, append};
-    fc_dataspace_harvester.find_next_pages(NULL, &page, &leads);
+    fc_dataspace_harvester.find_next_pages(nullptr, &page, &leads);
     assert_memory_equal(all, REQUEST "#2025-1,0,50,", sizeof REQUEST + 12);
     all[strlen(all) - 1] = 0;
     assert_int_equal(fc_dataspace_harvester.missing_page_impact(all), FC_SOURCE_PAGE_OPTIONAL);
     assert_int_equal(fc_dataspace_harvester.missing_page_impact(page.url), FC_SOURCE_PAGE_REQUIRED);
     page.url = all;
-    fc_dataspace_harvester.find_next_pages(NULL, &page, &more);
+    fc_dataspace_harvester.find_next_pages(nullptr, &page, &more);
     assert_string_equal(again, "");
     page.body = fc_span_str(full_page("y"));
-    fc_dataspace_harvester.find_next_pages(NULL, &page, &more);
+    fc_dataspace_harvester.find_next_pages(nullptr, &page, &more);
     assert_memory_equal(again, REQUEST "#2025-1,0,100,", sizeof REQUEST + 13);
 }
 
@@ -137,7 +137,7 @@ static void requests_are_in_their_version(void **state)
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct fc_buf body = {0};
+        struct fc_buf body = {};
         assert_int_equal(fc_dataspace_harvester.build_post_body(cases[i][0], &body), FC_OK);
         fc_buf_append(&body, "", 1);
         assert_string_equal((char *)body.data, cases[i][1]);
@@ -173,8 +173,8 @@ static void an_answer_is_read(void **state)
         "\"@id\":\"urn:uuid:3\",\"@type\":\"Dataset\",\"hasPolicy\":[{\"@id\":\"urn:uuid:3\","
         "\"@type\":\"Offer\",\"permission\":[{\"action\":\"use\"}]}],\"distribution\":[{\"@type\":"
         "\"Distribution\",\"format\":\"HttpData-PULL\",\"accessService\":\"urn:uuid:2\"}]}]}";
-    struct fc_catalogue catalogue = {.rdf = NULL};
-    struct fc_error fault = {0};
+    struct fc_catalogue catalogue = {.rdf = nullptr};
+    struct fc_error fault = {};
     size_t before, after;
     (void)state;
     assert_int_equal(fc_dsp_to_dcat_read(&catalogue, "x", ROOT, fc_span_str(answer), &fault),
@@ -217,8 +217,8 @@ static void an_old_answer_is_read(void **state)
         "{\"odrl:action\":{\"odrl:type\":\"USE\"}}},\"dcat:distribution\":{\"@type\":"
         "\"dcat:Distribution\",\"dct:format\":{\"@id\":\"HttpData\"},\"dcat:accessService\":\"7\"}}"
         "}";
-    struct fc_catalogue catalogue = {.rdf = NULL};
-    struct fc_error fault = {0};
+    struct fc_catalogue catalogue = {.rdf = nullptr};
+    struct fc_error fault = {};
     (void)state;
     assert_int_equal(fc_dsp_to_dcat_read(&catalogue, "x", ROOT, fc_span_str(answer), &fault),
                      FC_OK);
@@ -251,5 +251,5 @@ int main(void)
         cmocka_unit_test(an_answer_is_read),
         cmocka_unit_test(an_old_answer_is_read),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

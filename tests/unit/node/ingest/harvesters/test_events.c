@@ -77,7 +77,7 @@ static void a_list_goes_on_behind_its_last(void **state)
         const struct fc_source_link_sink leads = {all, append};
         snprintf(body, sizeof body, "[" EVENT("a/b", "%s") "]", cases[i].data);
         const struct fc_source_page page = page_of(cases[i].url, body);
-        fc_events_harvester.find_next_pages(NULL, &page, &leads);
+        fc_events_harvester.find_next_pages(nullptr, &page, &leads);
         assert_string_equal(all, cases[i].next);
     }
     assert_int_equal(fc_events_harvester.missing_page_impact(SERVICE), FC_SOURCE_PAGE_PARTIAL);
@@ -95,8 +95,8 @@ static enum fc_err take(void *ctx, const char *key, struct fc_span bytes)
 /* Whatever the order of texts, and whether or not one was there before. */
 static void what_came_last_counts(void **state)
 {
-    struct fc_catalogue catalogue = {.rdf = NULL};
-    struct fc_buf all = {0};
+    struct fc_catalogue catalogue = {.rdf = nullptr};
+    struct fc_buf all = {};
     struct fc_error fault;
     const struct fc_source_page pages[] = {
         page_of(SERVICE,
@@ -118,8 +118,8 @@ static void what_came_last_counts(void **state)
 
 static void what_was_not_announced_is_no_page(void **state)
 {
-    struct fc_catalogue catalogue = {.rdf = NULL};
-    struct fc_error fault = {0};
+    struct fc_catalogue catalogue = {.rdf = nullptr};
+    struct fc_error fault = {};
     const struct fc_source_page page = page_of("https://p.example/1#sha256:" ZEROS, OFFER("a"));
     (void)state;
     assert_int_equal(fc_events_harvester.read(&catalogue, &page, &fault), FC_E_FORMAT);
@@ -135,5 +135,5 @@ int main(void)
         cmocka_unit_test(what_came_last_counts),
         cmocka_unit_test(what_was_not_announced_is_no_page),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

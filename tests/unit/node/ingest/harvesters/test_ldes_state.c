@@ -24,21 +24,21 @@
 /* The pages' state is what `expected` says, statement for statement. */
 static void comes_to(const char *const pages[], const char *expected)
 {
-    struct fc_rdf *stream = NULL, *state = NULL, *wanted = NULL;
-    struct fc_error fault = {0};
-    char *texts[2] = {NULL, NULL}, text[4096];
+    struct fc_rdf *stream = nullptr, *state = nullptr, *wanted = nullptr;
+    struct fc_error fault = {};
+    char *texts[2] = {nullptr, nullptr}, text[4096];
     size_t lens[2];
     assert_int_equal(fc_rdf_create(&stream), FC_OK);
     assert_int_equal(fc_rdf_create(&wanted), FC_OK);
     for (size_t i = 0; pages[i]; i++) {
         snprintf(text, sizeof text, PREFIXES "%s", pages[i]);
-        assert_int_equal(fc_rdf_read(stream, FC_RDF_TRIG, fc_span_str(text), NULL, NULL, &fault),
-                         FC_OK);
+        assert_int_equal(
+            fc_rdf_read(stream, FC_RDF_TRIG, fc_span_str(text), nullptr, nullptr, &fault), FC_OK);
     }
     snprintf(text, sizeof text, PREFIXES "%s", expected);
-    assert_int_equal(fc_rdf_read(wanted, FC_RDF_TRIG, fc_span_str(text), NULL, NULL, &fault),
+    assert_int_equal(fc_rdf_read(wanted, FC_RDF_TRIG, fc_span_str(text), nullptr, nullptr, &fault),
                      FC_OK);
-    struct fc_inventory inventory = {0};
+    struct fc_inventory inventory = {};
     assert_int_equal(fc_ldes_state_build(stream, &state, &inventory), FC_OK);
     fc_inventory_finish(&inventory);
     struct fc_rdf *graphs[2] = {state, wanted};
@@ -56,7 +56,7 @@ static void comes_to(const char *const pages[], const char *expected)
     fc_rdf_destroy(state);
     fc_rdf_destroy(wanted);
 }
-#define COMES_TO(expected, ...) comes_to((const char *const[]){__VA_ARGS__, NULL}, expected)
+#define COMES_TO(expected, ...) comes_to((const char *const[]){__VA_ARGS__, nullptr}, expected)
 
 #define FEED                                                                                       \
     ":feed a ldes:EventStream ; ldes:timestampPath as:published ; ldes:versionOfPath as:object ; " \
@@ -143,5 +143,5 @@ int main(void)
         cmocka_unit_test(versions),   cmocka_unit_test(plain_members),
         cmocka_unit_test(origins),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

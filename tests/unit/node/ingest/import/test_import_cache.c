@@ -167,7 +167,8 @@ static struct fc_hash fingerprint(const char *text)
     struct fc_rdf *rdf;
     struct fc_error fault;
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
-    assert_int_equal(fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(text), NULL, NULL, &fault), FC_OK);
+    assert_int_equal(fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(text), nullptr, nullptr, &fault),
+                     FC_OK);
     struct fc_hash hash = fc_rdf_fingerprint(rdf);
     fc_rdf_destroy(rdf);
     return hash;
@@ -205,5 +206,5 @@ int main(void)
         cmocka_unit_test(anothers_and_damaged_ones_are_empty),
         cmocka_unit_test(equal_fingerprints_are_equal_statements),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

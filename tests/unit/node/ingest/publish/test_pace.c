@@ -12,7 +12,7 @@
 static void deltas_are_small_while_others_write(void **state)
 {
     const uint64_t quiet_us = FC_PACE_QUIET_US;
-    struct fc_pace pace = {0};
+    struct fc_pace pace = {};
     (void)state;
     assert_int_equal(fc_pace_next(&pace, 0, 1), SIZE_MAX);
     assert_int_equal(fc_pace_next(&pace, 1, 2), SIZE_MAX);
@@ -25,5 +25,5 @@ static void deltas_are_small_while_others_write(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(deltas_are_small_while_others_write)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -65,7 +65,7 @@ static const char *explain(void *ctx, enum fc_err err)
 
 static struct fc_batch *make_batch(struct seen *seen, uint32_t ops_max)
 {
-    struct fc_batch *batch = NULL;
+    struct fc_batch *batch = nullptr;
     struct fc_batch_config config = {
         .ops_max = ops_max, .ctx = seen, .send = send, .explain = explain, .fault = fault};
     assert_int_equal(fc_batch_create(&config, &batch), FC_OK);
@@ -83,7 +83,7 @@ static enum fc_err add(struct fc_batch *batch, unsigned number)
 static void batches_are_split(void **state)
 {
     (void)state;
-    struct seen seen = {0};
+    struct seen seen = {};
     struct fc_batch *batch = make_batch(&seen, 10);
     for (unsigned i = 0; i < 25; i++)
         assert_int_equal(add(batch, i), FC_OK);
@@ -120,7 +120,7 @@ static void send_large(struct fc_batch *batch, unsigned count)
 static void large_documents_fill_a_batch(void **state)
 {
     (void)state;
-    struct seen seen = {0};
+    struct seen seen = {};
     send_large(make_batch(&seen, 1000), 11);
     assert_int_equal(seen.sends, 2); /* eight of 0.7 MB fit in 6 MiB */
     assert_int_equal(seen.sent[0], 8);
@@ -130,8 +130,8 @@ static void more_is_put_in_order_for_a_large_feed(void **state)
 {
     (void)state;
     for (uint64_t gigabytes = 0; gigabytes < 2; gigabytes++) {
-        struct seen seen = {0};
-        struct fc_batch *batch = NULL;
+        struct seen seen = {};
+        struct fc_batch *batch = nullptr;
         struct fc_publisher publisher = {.held_bytes = gigabytes << 30};
         const struct fc_batch_config config = {
             .ops_max = 1000, .publisher = &publisher, .ctx = &seen, .send = send, .fault = fault};
@@ -185,8 +185,8 @@ static void only_stored_documents_are_counted(void **state)
     } cases[] = {{FC_OK, FC_E_FULL, 4}, {FC_E_CLOSED, FC_E_CLOSED, 0}};
     (void)state;
     for (size_t c = 0; c < sizeof cases / sizeof cases[0]; c++) {
-        struct seen seen = {0};
-        struct fc_batch *batch = NULL;
+        struct seen seen = {};
+        struct fc_batch *batch = nullptr;
         const struct fc_batch_config config = {
             .ops_max = 4, .ctx = &seen, .send = send_once, .explain = explain, .fault = fault};
         assert_int_equal(fc_batch_create(&config, &batch), FC_OK);
@@ -194,8 +194,8 @@ static void only_stored_documents_are_counted(void **state)
             char text[64];
             snprintf(text, sizeof text, "{\"id\":\"https://x.example/%u\"}", i);
             const unsigned effects = (i % 2 ? FC_BATCH_FRESH : FC_BATCH_CHANGED) | FC_BATCH_MOVED;
-            assert_int_equal(fc_batch_add_counted(batch, "place", fc_span_str(text), NULL, effects),
-                             FC_OK);
+            assert_int_equal(
+                fc_batch_add_counted(batch, "place", fc_span_str(text), nullptr, effects), FC_OK);
         }
         assert_int_equal(fc_batch_end(batch, cases[c].reading), cases[c].result);
         const struct fc_batch_counts counts = fc_batch_counts(batch);
@@ -210,7 +210,7 @@ static void only_stored_documents_are_counted(void **state)
 static void many_keys_are_remembered(void **state)
 {
     (void)state;
-    struct seen seen = {0};
+    struct seen seen = {};
     struct fc_batch *batch = make_batch(&seen, 8192);
     for (unsigned round = 0; round < 2; round++)
         for (unsigned i = 0; i < 3000; i++)
@@ -261,7 +261,7 @@ static struct fc_batch_counts play(struct story *story, bool ahead, unsigned awa
                                      .send = send_slowly,
                                      .explain = explain,
                                      .fault = tell_fault};
-    struct fc_batch *batch = NULL;
+    struct fc_batch *batch = nullptr;
     char *text = malloc(BYTES), place[32];
     assert_non_null(text);
     *story = (struct story){.seen.quota = 12, .awaited = awaited};
@@ -306,7 +306,7 @@ static void what_ends_the_run_is_heard_later(void **state)
                                      .send = send_slowly,
                                      .explain = explain,
                                      .fault = tell_fault};
-    struct fc_batch *batch = NULL;
+    struct fc_batch *batch = nullptr;
     assert_int_equal(fc_batch_create(&config, &batch), FC_OK);
     assert_int_equal(fc_batch_wait(batch), FC_OK);
     for (unsigned i = 0; i < 5; i++)
@@ -340,8 +340,8 @@ static void parts_share_a_delta_with_their_dataset(void **state)
     enum { DATASETS = 15, BYTES = 720 * 1024 }; /* the first window fills within a dataset */
     static const char *const endings[] = {"#fedcat-part-0", "#fedcat-part-1", ""};
     (void)state;
-    struct seen seen = {0};
-    struct fc_batch *batch = NULL;
+    struct seen seen = {};
+    struct fc_batch *batch = nullptr;
     const struct fc_batch_config config = {.ops_max = 100,
                                            .ctx = &seen,
                                            .send = send_whole_datasets,
@@ -377,5 +377,5 @@ int main(void)
         cmocka_unit_test(who_reads_on_hears_the_same),
         cmocka_unit_test(what_ends_the_run_is_heard_later),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

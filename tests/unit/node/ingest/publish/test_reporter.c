@@ -37,7 +37,7 @@ static void notes_arrive_only_if_wanted(void **state)
     (void)state;
     report_all(&(struct fc_reporter){all, log_event, true});
     report_all(&(struct fc_reporter){quiet, log_event, false});
-    report_all(&(struct fc_reporter){.report = NULL});
+    report_all(&(struct fc_reporter){.report = nullptr});
     assert_string_equal(all, "begin(pages,0/0) warning(5%,0/0) note(%s,0/0) diagnostics(,0/0) "
                              "step(,1/2) end(,0/0) ");
     assert_string_equal(quiet, "begin(pages,0/0) warning(5%,0/0) step(,1/2) end(,0/0) ");
@@ -46,5 +46,5 @@ static void notes_arrive_only_if_wanted(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(notes_arrive_only_if_wanted)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

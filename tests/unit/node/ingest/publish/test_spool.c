@@ -62,11 +62,11 @@ static void comes_back_in_order(void **state)
         fc_spool_clear(spool);
     }
     fc_spool_destroy(spool);
-    fc_spool_destroy(NULL);
+    fc_spool_destroy(nullptr);
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(comes_back_in_order)};
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -112,5 +112,5 @@ int main(void)
         cmocka_unit_test(names_cannot_forge_log_lines),
         cmocka_unit_test(mistakes_in_the_settings_are_explained),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -28,7 +28,7 @@ struct fixture {
 static int setup(void **state)
 {
     static struct fixture f;
-    struct fc_ledger_change change = {0};
+    struct fc_ledger_change change = {};
     f = (struct fixture){.dir = tempdir_create(), .now_ms = fc_clock_wall_ms()};
     fc_test_federation_init(&f.fed, "gaia", 3);
     struct fc_record charter = fc_test_parse(&f.fed.charter_record);
@@ -70,7 +70,7 @@ static enum fc_hosting_state state_at(struct fixture *f, uint64_t now_ms)
 
 static size_t count_keys(const struct fixture *f, const char *kind)
 {
-    char **names = NULL;
+    char **names = nullptr;
     size_t count = 0;
     assert_int_equal(fc_home_keys(&f->home, kind, &names, &count), FC_OK);
     fc_home_names_free(names, count);
@@ -111,8 +111,8 @@ static enum fc_err decline(struct fixture *f, const struct fc_test_key *signer,
     struct fc_declines one = {.items = {{f->applied.subject, *claimed, f->now_ms, "unknown to us"}},
                               .count = 1};
     struct fc_json *json = fc_json_create();
-    struct fc_json_value *value = NULL;
-    struct fc_buf text = {0};
+    struct fc_json_value *value = nullptr;
+    struct fc_buf text = {};
     struct fc_home other;
     char *dir = tempdir_create();
     one.names[0] = fc_span_str("Governor");
@@ -122,7 +122,7 @@ static enum fc_err decline(struct fixture *f, const struct fc_test_key *signer,
     assert_int_equal(fc_decline_save(&other, &one.items[0]), FC_OK);
     fc_declines_json(json, &one);
     assert_int_equal(fc_json_write(json, &text), FC_OK);
-    assert_int_equal(fc_json_parse(fc_buf_span(&text), &value, NULL), FC_OK);
+    assert_int_equal(fc_json_parse(fc_buf_span(&text), &value, nullptr), FC_OK);
     enum fc_err err = fc_decline_import(&f->home, &f->fed.charter, value, f->now_ms);
     fc_json_free(value);
     fc_json_destroy(json);
@@ -177,5 +177,5 @@ int main(void)
                                         setup, teardown),
         cmocka_unit_test(wrong_passphrases_are_limited_per_key),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -83,7 +83,7 @@ static void a_listing_counts_what_it_skips(void **state)
         snprintf(text, sizeof text, START " endpoint=tcp://a.test:%d", port);
         fc_buf_append(&answer.texts, text, strlen(text) + 1);
     }
-    fc_seed_listing_read(&answer, NULL, &listing);
+    fc_seed_listing_read(&answer, nullptr, &listing);
     assert_string_equal(listing.summary, "lists 64 peers; skipped records: 2 over the limit");
     fc_bootfile_finish(&listing.peers);
     fc_seed_listing_read(&answer, &other, &listing);
@@ -103,7 +103,7 @@ static void the_configuration_lists_peers_and_seeds(void **state)
         {"bootstrap: [a.test]", "such as seeds: "},
         {"seeds: [a.test]", "belongs under bootstrap"},
     };
-    struct fc_config *config = NULL;
+    struct fc_config *config = nullptr;
     struct fc_bootfile lists;
     struct fc_error fault;
     (void)state;
@@ -131,5 +131,5 @@ int main(void)
         cmocka_unit_test(a_listing_counts_what_it_skips),
         cmocka_unit_test(the_configuration_lists_peers_and_seeds),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

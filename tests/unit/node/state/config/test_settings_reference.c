@@ -118,8 +118,8 @@ static const char *refusal(const char *name, const char *value, const char *word
     APPEND(yaml, " %s", value);
     const enum fc_err err = fc_config_parse(fc_span_str(yaml), &config, fault);
     fc_config_free(config);
-    const char *found = err == FC_OK ? NULL : strstr(fault->text, words);
-    return found ? found + strlen(words) : NULL;
+    const char *found = err == FC_OK ? nullptr : strstr(fault->text, words);
+    return found ? found + strlen(words) : nullptr;
 }
 
 /* config_sign_in.c has no table, but its refusals name its keys and their types. Their defaults
@@ -145,7 +145,7 @@ static void add_sign_in(const char *name, enum effect effect)
         memset(long_text, 'x', sizeof long_text - 1);
         const char *max = refusal(name, long_text, " must be at most ", &fault);
         assert_non_null(max);
-        APPEND(setting->type, "text, 1 to %lu bytes", strtoul(max, NULL, 10));
+        APPEND(setting->type, "text, 1 to %lu bytes", strtoul(max, nullptr, 10));
         return;
     }
     type += strncmp(type, "a ", 2) == 0 ? 2 : 0;
@@ -197,7 +197,7 @@ static bool read_meaning(const char *row)
 static int collect_settings(void **state)
 {
     struct fc_config *defaults;
-    struct fc_buf page = {0};
+    struct fc_buf page = {};
     (void)state;
     unsetenv("FEDCAT_HTTP_LISTEN");
     assert_int_equal(fc_config_default(&defaults), FC_OK);
@@ -210,7 +210,7 @@ static int collect_settings(void **state)
     assert_true(begin && end);
     *end = 0;
     bool fine = true;
-    for (char *row = strtok(begin + strlen(PAGE_BEGIN), "\n"); row; row = strtok(NULL, "\n"))
+    for (char *row = strtok(begin + strlen(PAGE_BEGIN), "\n"); row; row = strtok(nullptr, "\n"))
         fine = read_meaning(row) && fine;
     fc_buf_finish(&page);
     return fine ? 0 : -1;
@@ -240,7 +240,7 @@ static void check_between(const char *path, const char *begin, struct fc_buf *te
 
 static void page_lists_the_settings(void **state)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     (void)state;
     for (const struct setting *it = settings; it < settings + setting_count; it++) {
         fc_buf_format(&text, "| `%s` | %s | %s | %s | %s |\n", it->name, it->type,
@@ -280,7 +280,7 @@ static void append_roff(struct fc_buf *out, const char *markdown)
 
 static void man_page_lists_the_settings(void **state)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     (void)state;
     for (const struct setting *it = settings; it < settings + setting_count; it++) {
         fc_buf_format(&text, ".TP\n.B %s\nType: %s.\nDefault: ", it->name, it->type);
@@ -299,5 +299,5 @@ int main(void)
         cmocka_unit_test(page_lists_the_settings),
         cmocka_unit_test(man_page_lists_the_settings),
     };
-    return cmocka_run_group_tests(tests, collect_settings, NULL);
+    return cmocka_run_group_tests(tests, collect_settings, nullptr);
 }

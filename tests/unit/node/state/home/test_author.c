@@ -23,7 +23,7 @@ enum { TEXT_BYTES = 30000, UNTIL_FULL = 100 };
 static fc_version signed_last(struct fc_test_home *home)
 {
     struct fc_author_key key;
-    if (fc_author_key_find(&home->home, NULL, &home->party.feed.pub, NULL, &key) != FC_OK)
+    if (fc_author_key_find(&home->home, nullptr, &home->party.feed.pub, nullptr, &key) != FC_OK)
         return 0;
     fc_version version = fc_counter_state(key.counter)->version;
     fc_author_key_finish(&key);
@@ -52,13 +52,13 @@ static enum fc_err publish(struct fc_test_home *home, unsigned number)
             text[i] = '~';
     }
     memcpy(text + TEXT_BYTES, "\"}", 3);
-    return fc_test_home_author(home, FC_VERB_AUTHOR, key, text, NULL);
+    return fc_test_home_author(home, FC_VERB_AUTHOR, key, text, nullptr);
 }
 
 static bool has(struct fc_test_home *home, unsigned number)
 {
     char key[32];
-    struct fc_buf content = {0};
+    struct fc_buf content = {};
     snprintf(key, sizeof key, "urn:%u", number);
     struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
     enum fc_err err = fc_replica_content(home->replica, &home->party.id, &key_hash, &content);
@@ -113,7 +113,7 @@ static void a_full_disk_ends_no_feed(void **state)
 static enum fc_err find(struct fc_test_home *home, struct fc_author_places *places)
 {
     struct fc_author_key key;
-    enum fc_err err = fc_author_key_find(&home->home, places, &home->party.feed.pub, NULL, &key);
+    enum fc_err err = fc_author_key_find(&home->home, places, &home->party.feed.pub, nullptr, &key);
     fc_author_key_finish(&key);
     return err;
 }
@@ -133,7 +133,7 @@ static void a_key_is_looked_for_where_it_is_now(void **state)
 {
     (void)state;
     struct fc_test_home home;
-    struct fc_author_places places = {0};
+    struct fc_author_places places = {};
     fc_test_home_init(&home, false);
     assert_int_equal(find(&home, &places), FC_OK);
     move_key(&home, "feed-operator.key", "feed-other.key");
@@ -150,5 +150,5 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(a_full_disk_ends_no_feed),
                                        cmocka_unit_test(a_key_is_looked_for_where_it_is_now)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

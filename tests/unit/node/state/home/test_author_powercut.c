@@ -20,18 +20,18 @@
 
 static enum fc_err put(struct fc_test_home *home, const char *key)
 {
-    return fc_test_home_author(home, FC_VERB_AUTHOR, key, "{}", NULL);
+    return fc_test_home_author(home, FC_VERB_AUTHOR, key, "{}", nullptr);
 }
 
 static bool says_unknown(const struct fc_test_home *home)
 {
     static const char words[] = "the outcome is unknown";
-    return memmem(home->response.data, home->response.len, words, sizeof words - 1) != NULL;
+    return memmem(home->response.data, home->response.len, words, sizeof words - 1) != nullptr;
 }
 
 static bool has(const struct fc_test_home *home, const char *key)
 {
-    struct fc_buf content = {0};
+    struct fc_buf content = {};
     struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
     enum fc_err err = fc_replica_content(home->replica, &home->party.id, &key_hash, &content);
     fc_buf_finish(&content);
@@ -49,7 +49,7 @@ static fc_version stored_version(const struct fc_test_home *home)
 static fc_version version_after_power_cut(const struct fc_test_home *home, const struct iolog *log)
 {
     char *after = tempdir_create(), *path = tempdir_path(after, "keys/feed-operator.key");
-    struct fc_counter_state state = {0};
+    struct fc_counter_state state = {};
     powercut_replay(log, &(struct powercut){.cut = log->count, .kept = POWERCUT_NONE}, after);
     (void)fc_counter_peek(path, &home->party.feed.pub, &state);
     free(path);
@@ -125,15 +125,15 @@ static enum fc_err put_if_absent(struct fc_test_home *home, const char *key, con
                                    .contents = &content,
                                    .content_count = 1,
                                    .condition = &absent};
-    struct fc_buf arguments = {0};
+    struct fc_buf arguments = {};
     enum fc_verb verb = fc_write_pack(&write, &arguments);
-    return fc_test_home_call(home, verb, &arguments, NULL);
+    return fc_test_home_call(home, verb, &arguments, nullptr);
 }
 
 static void a_signed_change_counts_before_it_is_stored(void **state)
 {
     (void)state;
-    struct fc_test_home home = {0};
+    struct fc_test_home home = {};
     struct fc_kv_fault *fault = use_faulty_store(&home);
     for (uint64_t writes = 0; writes == 0 || !says_unknown(&home); writes++) {
         fc_kv_fault_arm(fault, writes, FC_E_FULL);
@@ -153,12 +153,12 @@ static void a_second_attempt_reports_what_the_first_signed(void **state)
 {
     (void)state;
     for (uint64_t writes = 0, came = 1; came; writes++) {
-        struct fc_test_home home = {0};
+        struct fc_test_home home = {};
         struct fc_unpack body;
         struct fc_kv_fault *fault = use_faulty_store(&home);
         OK(put(&home, "urn:a"));
         fc_kv_fault_arm_once(fault, writes, FC_E_MAP_FULL);
-        OK(fc_test_home_author(&home, FC_VERB_AUTHOR, "urn:a", NULL, &body));
+        OK(fc_test_home_author(&home, FC_VERB_AUTHOR, "urn:a", nullptr, &body));
         assert_int_equal(fc_write_changed(fc_span(body.data, body.len)), 1);
         assert_int_equal(stored_version(&home), fc_version_make(1, 2));
         came = !fc_kv_fault_is_armed(fault);
@@ -173,5 +173,5 @@ int main(void)
         cmocka_unit_test(a_signed_change_counts_before_it_is_stored),
         cmocka_unit_test(a_second_attempt_reports_what_the_first_signed),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -24,7 +24,7 @@ struct fixture {
 static void learn(struct fc_ledger *ledger, const struct fc_buf *bytes)
 {
     struct fc_record record = fc_test_parse(bytes);
-    struct fc_ledger_change change = {0};
+    struct fc_ledger_change change = {};
     assert_int_equal(fc_ledger_add(ledger, &record, &change), FC_OK);
     fc_buf_finish(&change.evidence);
 }
@@ -56,7 +56,7 @@ static int teardown(void **state)
 static void sign(const struct fc_test_party *party, const struct fc_test_key *signers,
                  uint32_t count, struct fc_buf *out)
 {
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     struct fc_record whole = fc_test_parse(&party->certificate_record);
     fc_buf_clear(out);
     fc_buf_append(&body, whole.body.data, whole.body.len);
@@ -68,7 +68,7 @@ static void sign(const struct fc_test_party *party, const struct fc_test_key *si
 static int hand_in(const struct fixture *fixture, const struct fc_buf *bytes)
 {
     struct fc_record record = fc_test_parse(bytes);
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     enum fc_err err = fc_cosigned_check(&fixture->home, fixture->ledger, &record, &out);
     int count = (int)err;
     if (err == FC_OK) {
@@ -86,7 +86,7 @@ static void signatures_add_up(void **state)
     const struct fixture *fixture = *state;
     const struct fc_test_key *governors = fixture->fed.governors;
     struct fc_test_party party;
-    struct fc_buf record = {0};
+    struct fc_buf record = {};
     fc_test_party_init(&party, &fixture->fed, "acme");
     sign(&party, &governors[0], 1, &record);
     assert_int_equal(hand_in(fixture, &record), 1);
@@ -109,7 +109,7 @@ static void only_governors_signatures_count(void **state)
     struct fc_test_key signers[2] = {fixture->fed.governors[0], fc_test_key("stranger", 1)};
     struct fc_test_party party;
     struct fc_test_federation other;
-    struct fc_buf record = {0};
+    struct fc_buf record = {};
     fc_test_party_init(&party, &fixture->fed, "acme");
     sign(&party, &signers[1], 1, &record);
     assert_int_equal(hand_in(fixture, &record), FC_E_SIGNATURE);
@@ -124,7 +124,7 @@ static void only_governors_signatures_count(void **state)
     fc_test_party_finish(&party);
     fc_test_federation_finish(&other);
     fc_test_party_init(&party, &fixture->fed, "late");
-    fc_test_rotate(&fixture->fed, "gaia", 3, NULL, 0);
+    fc_test_rotate(&fixture->fed, "gaia", 3, nullptr, 0);
     learn(fixture->ledger, &fixture->fed.charter_record);
     assert_int_equal(hand_in(fixture, &party.certificate_record), FC_E_STALE);
     fc_buf_finish(&record);
@@ -137,5 +137,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(signatures_add_up, setup, teardown),
         cmocka_unit_test_setup_teardown(only_governors_signatures_count, setup, teardown),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -105,7 +105,7 @@ static enum fc_err append_holder(void *ids, const struct fc_hash *id, const stru
 static size_t count_holders(struct fc_holder_list *list)
 {
     const struct fc_hash key_hash = fc_key_hash(fc_span_str("urn:shared"));
-    struct fc_buf all = {0};
+    struct fc_buf all = {};
     assert_ok(fc_holder_list_update(list, node.replica, &key_hash));
     assert_ok(fc_replica_holders(node.replica, &key_hash, append_holder, &all));
     assert_true(fc_span_eq(fc_buf_span(&all), fc_buf_span(&list->participants)));
@@ -116,9 +116,9 @@ static size_t count_holders(struct fc_holder_list *list)
 static void holders_follow_puts_deletes_and_removals(void **state)
 {
     (void)state;
-    struct fc_holder_list list = {0};
-    struct fc_test_batch batch = {0};
-    struct fc_buf removal = {0};
+    struct fc_holder_list list = {};
+    struct fc_test_batch batch = {};
+    struct fc_buf removal = {};
     for (unsigned i = 1; i < MEMBERS; i++) {
         assert_ok(fc_test_add(&node, &members[i].certificate_record));
         assert_int_equal(count_holders(&list), i - 1);
@@ -126,7 +126,7 @@ static void holders_follow_puts_deletes_and_removals(void **state)
         assert_int_equal(count_holders(&list), i);
     }
     fc_test_batch_delete(&batch, "urn:shared");
-    assert_ok(fc_test_publish(&node, &members[2], &batch, NULL));
+    assert_ok(fc_test_publish(&node, &members[2], &batch, nullptr));
     assert_int_equal(count_holders(&list), MEMBERS - 2);
     fc_test_revocation(&members[3], &fed, 0, FC_REVOKE_REMOVE, &removal);
     assert_ok(fc_test_add(&node, &removal));
@@ -145,5 +145,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(holders_follow_puts_deletes_and_removals, set_up,
                                         tear_down),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

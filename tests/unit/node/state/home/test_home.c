@@ -21,7 +21,7 @@ enum { OTHER = 65534 };
 
 static uid_t owner_of(const char *directory, const char *name)
 {
-    struct stat about = {0};
+    struct stat about = {};
     char *path = tempdir_path(directory, name);
     assert_int_equal(lstat(path, &about), 0);
     free(path);
@@ -73,7 +73,7 @@ static void a_chosen_directory_stays(void **state)
     assert_string_equal(home.path, *state);
     fc_home_finish(&home);
     assert_int_equal(setenv("FEDCAT_HOME", *state, 1), 0);
-    assert_int_equal(fc_home_init(&home, NULL), FC_OK);
+    assert_int_equal(fc_home_init(&home, nullptr), FC_OK);
     assert_false(fc_home_turn_to_system(&home));
     fc_home_finish(&home);
     unsetenv("FEDCAT_HOME");
@@ -83,12 +83,12 @@ static void a_chosen_directory_stays(void **state)
 static void what_root_has_stays(void **state)
 {
     struct fc_home home;
-    char *below = NULL;
+    char *below = nullptr;
     assert_true(asprintf(&below, "%s/fedcat", (char *)*state) > 0);
     assert_int_equal(setenv("XDG_DATA_HOME", *state, 1), 0);
     assert_int_equal(mkdir(below, 0700), 0);
     for (int use = FC_HOME_NODE; use <= FC_HOME_OWN; use++) {
-        assert_int_equal(fc_home_init(&home, NULL), FC_OK);
+        assert_int_equal(fc_home_init(&home, nullptr), FC_OK);
         fc_home_choose(&home, (enum fc_home_use)use);
         assert_string_equal(home.path, below);
         fc_home_finish(&home);
@@ -109,5 +109,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_chosen_directory_stays, tempdir_setup, tempdir_teardown),
         cmocka_unit_test_setup_teardown(what_root_has_stays, tempdir_setup, tempdir_teardown),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -15,7 +15,7 @@
 static enum fc_err save(char *path, unsigned mode)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_uint(json, "n", mode);
     fc_json_end(json);
     return fc_state_file_save(path, json, mode);
@@ -24,7 +24,7 @@ static enum fc_err save(char *path, unsigned mode)
 static void saving_replaces_bytes_and_mode(void **state)
 {
     char *path = tempdir_path(*state, "a.json");
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     struct fc_json_value *value;
     struct stat status;
     assert_int_equal(save(tempdir_path(*state, "a.json"), 0644), FC_OK);
@@ -50,8 +50,8 @@ static void failures_are_told_apart(void **state)
     assert_int_equal(fc_state_file_load(tempdir_path(*state, "b.json"), 2, &value), FC_E_BOUND);
     assert_int_equal(fc_state_file_load(path, 9, &value), FC_E_JSON);
     assert_null(value);
-    assert_int_equal(fc_state_file_load(NULL, 9, &value), FC_E_NOMEM);
-    assert_int_equal(save(NULL, 0600), FC_E_NOMEM);
+    assert_int_equal(fc_state_file_load(nullptr, 9, &value), FC_E_NOMEM);
+    assert_int_equal(save(nullptr, 0600), FC_E_NOMEM);
 }
 
 int main(void)

@@ -30,7 +30,7 @@ struct fixture {
 static void learn(struct fc_ledger *ledger, const struct fc_buf *bytes)
 {
     struct fc_record record = fc_test_parse(bytes);
-    struct fc_ledger_change change = {0};
+    struct fc_ledger_change change = {};
     assert_int_equal(fc_ledger_add(ledger, &record, &change), FC_OK);
     fc_buf_finish(&change.evidence);
 }
@@ -38,7 +38,7 @@ static void learn(struct fc_ledger *ledger, const struct fc_buf *bytes)
 static int setup(void **state)
 {
     static struct fixture f;
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     f = (struct fixture){.dir = tempdir_create(), .now_ms = fc_clock_wall_ms()};
     fc_test_federation_init(&f.fed, "gaia", 3);
     fc_test_party_init(&f.member, &f.fed, "member");
@@ -135,7 +135,7 @@ static void applications_do_not_displace_signed_records(void **state)
 {
     const struct fixture *f = *state;
     struct fc_record whole = fc_test_parse(&f->newcomer.certificate_record);
-    struct fc_buf body = {0}, half = {0};
+    struct fc_buf body = {}, half = {};
     fc_buf_append(&body, whole.body.data, whole.body.len);
     fc_test_sign(FC_RECORD_CERTIFICATE, &body, f->fed.governors, 1, &half);
     struct fc_record record = fc_test_parse(&half);
@@ -171,5 +171,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(applications_do_not_displace_signed_records, setup,
                                         teardown),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -121,9 +121,9 @@ static void put_group(struct world *w, uint8_t newest, const struct fc_key *memb
     struct fc_restricted_id id = fc_restricted_group_id(&group.naming_secret, fc_span_str("g"));
     const struct fc_restricted_place place = {w->provider.id, fc_span_str(id.text)};
     const struct fc_restricted_seed seed = {{++w->seals}};
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     assert_int_equal(
-        fc_restricted_group_seal(&group, &place, &w->provider.node.secret, &seed, &out, NULL),
+        fc_restricted_group_seal(&group, &place, &w->provider.node.secret, &seed, &out, nullptr),
         FC_OK);
     fc_test_batch_put(&w->batch, keep(w, place.key), keep(w, fc_buf_span(&out)));
     fc_buf_finish(&out);
@@ -141,9 +141,9 @@ static void put_offer_in(struct world *w, const char *outer, const char *key, co
     const struct fc_restricted_place place = {w->provider.id, fc_span_str(id.text)};
     const struct fc_restricted_seed seed = {{++w->seals}};
     struct fc_group_key under;
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     memset(&under, group_key, sizeof under);
-    assert_int_equal(fc_restricted_offer_seal(&offer, &place, &under, &seed, &out, NULL), FC_OK);
+    assert_int_equal(fc_restricted_offer_seal(&offer, &place, &under, &seed, &out, nullptr), FC_OK);
     fc_test_batch_put(&w->batch, keep(w, place.key), keep(w, fc_buf_span(&out)));
     fc_buf_finish(&out);
 }
@@ -183,7 +183,7 @@ static void publish_two(struct world *w)
 
 static void deliver_content(struct world *w, const struct fc_hash *key_hash)
 {
-    struct fc_buf hold = {0};
+    struct fc_buf hold = {};
     struct fc_content content;
     assert_int_equal(
         fc_replica_content_frame(w->origin.replica, &w->provider.id, key_hash, &hold, &content),
@@ -205,7 +205,7 @@ static void take_down_locally(struct world *w, struct fc_hash key_hash, bool on)
 
 static void revoke_provider(struct world *w, fc_version last_valid, enum fc_revocation_mode mode)
 {
-    struct fc_buf record = {0};
+    struct fc_buf record = {};
     fc_test_revocation(&w->provider, &w->fed, last_valid, mode, &record);
     assert_int_equal(fc_test_add(&w->node, &record), FC_OK);
     fc_buf_finish(&record);
@@ -246,7 +246,7 @@ static void keep_status(void *ctx, const struct fc_private_view_status *status)
 
 static struct fc_private_view_status status_of(struct world *w)
 {
-    struct fc_private_view_status status = {0};
+    struct fc_private_view_status status = {};
     assert_int_equal(fc_private_views_status(w->views, true, keep_status, &status), FC_OK);
     return status;
 }
@@ -260,10 +260,10 @@ static char *view_file(struct world *w, const char *name)
 
 static bool file_has(struct world *w, const char *word)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     char *path = view_file(w, "data.mdb");
     assert_int_equal(fc_file_read(path, 1 << 28, &bytes), FC_OK);
-    bool found = memmem(bytes.data, bytes.len, word, strlen(word)) != NULL;
+    bool found = memmem(bytes.data, bytes.len, word, strlen(word)) != nullptr;
     fc_buf_finish(&bytes);
     free(path);
     return found;
@@ -316,14 +316,14 @@ static void a_reader_is_added_and_removed(void **state)
     put_offer(w, "urn:b", "buffalo", 1);
     publish(w);
     assert_int_equal(hits(w, ""), 0);
-    put_group(w, 1, NULL);
+    put_group(w, 1, nullptr);
     publish(w);
     assert_int_equal(hits(w, ""), 0);
     put_group(w, 1, &w->reading_key);
     publish(w);
     assert_int_equal(hits(w, ""), 2);
 
-    put_group(w, 2, NULL);
+    put_group(w, 2, nullptr);
     put_offer(w, "urn:b", "bison", 2);
     put_offer(w, "urn:c", "camel", 2);
     publish(w);
@@ -363,7 +363,7 @@ static void takedowns_hold_also_across_a_restart(void **state)
 {
     struct world *w = *state;
     const struct fc_hash a = outer_hash("urn:a"), b = outer_hash("urn:b");
-    struct fc_buf hold = {0}, record = {0};
+    struct fc_buf hold = {}, record = {};
     struct fc_entry entry;
     publish_two(w);
     assert_int_equal(hits(w, ""), 2);
@@ -406,7 +406,7 @@ static void a_fork_marks_the_offers_as_contested(void **state)
 {
     struct world *w = *state;
     struct fc_test_node rival;
-    struct fc_buf hold = {0};
+    struct fc_buf hold = {};
     publish_two(w);
     assert_int_equal(hits(w, "aardvark"), 1);
     assert_false(w->contested);
@@ -545,7 +545,7 @@ static void an_outdated_index_is_rebuilt_from_the_view(void **state)
     struct fc_private_snapshot snapshot;
     publish_two(w);
     assert_int_equal(hits(w, ""), 2);
-    put_group(w, 2, NULL);
+    put_group(w, 2, nullptr);
     publish(w);
     assert_int_equal(fc_replica_index_discard(w->views->list[0]->replica), FC_OK);
     assert_int_equal(begin(w, &snapshot), FC_E_AGAIN);
@@ -599,5 +599,5 @@ int main(void)
         TEST(an_outdated_index_is_rebuilt_from_the_view),
         TEST(keeps_few_views_open),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -102,7 +102,7 @@ static void the_report_keeps_the_last_harvests(void **state)
 {
     const struct fc_home *home = *state;
     struct fc_source source = make("stadt", "https://stadt.example/");
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     struct fc_json_value *value;
     char harvest[100];
     uint64_t number;
@@ -113,7 +113,7 @@ static void the_report_keeps_the_last_harvests(void **state)
         assert_int_equal(fc_source_add_report(home, "stadt", fc_span_str(harvest)), FC_OK);
     }
     assert_int_equal(fc_source_read_report(home, "stadt", &text), FC_OK);
-    assert_int_equal(fc_json_parse(fc_buf_span(&text), &value, NULL), FC_OK);
+    assert_int_equal(fc_json_parse(fc_buf_span(&text), &value, nullptr), FC_OK);
     const struct fc_json_value *harvests = fc_json_get(value, "harvests");
     assert_int_equal(fc_json_count(harvests), FC_SOURCE_REPORTS);
     for (size_t i = 0; i < FC_SOURCE_REPORTS; i++) {
@@ -134,5 +134,5 @@ int main(void)
         cmocka_unit_test(failures_are_tried_again_ever_more_rarely),
         cmocka_unit_test_setup_teardown(the_report_keeps_the_last_harvests, setup, teardown),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -79,5 +79,5 @@ int main(void)
         cmocka_unit_test(test_a_key_is_added_before_the_fragment),
         cmocka_unit_test(test_a_response_loses_the_key),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -162,5 +162,5 @@ int main(void)
         cmocka_unit_test(a_trace_repeats),
         cmocka_unit_test(contradictory_keys_are_refused),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

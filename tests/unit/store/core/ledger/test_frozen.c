@@ -69,5 +69,5 @@ int main(void)
         cmocka_unit_test(test_what_was_taken_back),
         cmocka_unit_test(test_every_order_ends_alike),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

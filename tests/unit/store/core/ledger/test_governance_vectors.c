@@ -74,10 +74,10 @@ static struct fc_test_federation rotate(struct example *example, size_t carried)
 
 static void renewals_and_recoveries(struct example *example)
 {
-    renew(example, NULL, FC_IMPOSED_NOTHING);
+    renew(example, nullptr, FC_IMPOSED_NOTHING);
     recover(example, 1, FC_IMPOSED_NOTHING);
     recover(example, 2, FC_IMPOSED_NOTHING);
-    renew(example, NULL, FC_IMPOSED_NOTHING);
+    renew(example, nullptr, FC_IMPOSED_NOTHING);
 }
 
 static void a_renewal_that_crosses_a_recovery(struct example *example)
@@ -85,7 +85,7 @@ static void a_renewal_that_crosses_a_recovery(struct example *example)
     const struct fc_certificate before = example->acme.certificate;
     recover(example, 1, FC_IMPOSED_NOTHING);
     example->acme.certificate = before;
-    renew(example, NULL, FC_IMPOSED_NOTHING);
+    renew(example, nullptr, FC_IMPOSED_NOTHING);
 }
 
 static void a_readmission_with_the_same_key(struct example *example)
@@ -106,14 +106,14 @@ static void a_new_feed_key_after_a_freeze(struct example *example)
 static void a_certificate_that_never_stands(struct example *example)
 {
     example->acme.certificate.feed_key = fc_test_key("governors", 0).pub;
-    renew(example, NULL, FC_IMPOSED_FEED_KEY);
+    renew(example, nullptr, FC_IMPOSED_FEED_KEY);
 }
 
 static void a_new_recovery_key(struct example *example)
 {
     example->acme.recovery = fc_test_key("governors", 0);
     example->acme.certificate.recovery_key = example->acme.recovery.pub;
-    renew(example, NULL, FC_IMPOSED_RECOVERY_KEY);
+    renew(example, nullptr, FC_IMPOSED_RECOVERY_KEY);
     recover(example, 1, FC_IMPOSED_RECOVERY_KEY);
 }
 
@@ -126,7 +126,7 @@ static void a_replaced_key_is_revived(struct example *example)
 
 static void a_rotation_drops_a_recovery(struct example *example)
 {
-    renew(example, NULL, FC_IMPOSED_NOTHING);
+    renew(example, nullptr, FC_IMPOSED_NOTHING);
     recover(example, 1, FC_IMPOSED_NOTHING);
     rotate(example, 1);
     example->marks[1] = FC_IMPOSED_REPLACED_KEY;
@@ -193,7 +193,7 @@ static void a_pin_excludes_a_rival(struct example *example)
     add(example, &rival.charter_record);
     example->first_lost = example->count;
     add(example, &rival.carry_record);
-    fc_test_rotate(&rival, "after", 3, NULL, 0);
+    fc_test_rotate(&rival, "after", 3, nullptr, 0);
     add(example, &rival.charter_record);
     fc_test_federation_finish(&rival);
 }
@@ -227,7 +227,7 @@ static void check(const struct example *example, size_t turn)
     for (size_t i = 0; i < example->count; i++) {
         const struct fc_record record = fc_test_parse(&example->records[i]);
         const struct fc_held *held = fc_ledger_find(ledger, &record.hash);
-        assert_int_equal(held != NULL, example->first_lost == 0 || i < example->first_lost);
+        assert_int_equal(held != nullptr, example->first_lost == 0 || i < example->first_lost);
         if (held && record.type == FC_RECORD_CERTIFICATE)
             assert_int_equal(fc_ledger_imposes_now(ledger, held), example->marks[i]);
     }
@@ -252,7 +252,7 @@ static json_t *describe(const char *name, const struct example *example)
 
 static void try_example(json_t *all, const char *name, void (*build)(struct example *example))
 {
-    struct example example = {0};
+    struct example example = {};
     print_message("%s\n", name);
     fc_test_federation_init(&example.fed, "governance", 1);
     fc_test_party_init(&example.acme, &example.fed, "acme");
@@ -296,5 +296,5 @@ static void the_examples_hold_in_any_order(void **state)
 int main(void)
 {
     static const struct CMUnitTest tests[] = {cmocka_unit_test(the_examples_hold_in_any_order)};
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -38,7 +38,7 @@ static void ask(struct past *past, const struct fc_test_party *party, uint64_t s
         .participant = party->id,
         .version = fc_version_make(party->certificate.incarnation, party->certificate.floor + seq),
         .time_ms = FC_TEST_NOW_MS,
-        .ops = fc_ops_hash(fc_span(NULL, 0))};
+        .ops = fc_ops_hash(fc_span(nullptr, 0))};
     struct fc_test_question *question = &past->question;
     if (seq != 1)
         head.previous = head.ops;
@@ -62,7 +62,7 @@ static void renew(struct past *past, struct fc_test_party *party, unsigned new_k
 
 static void rotate(struct past *past, size_t most)
 {
-    struct fc_buf hashes = {0};
+    struct fc_buf hashes = {};
     assert_int_equal(fc_ledger_carry_over(past->ledger, most, &hashes), FC_OK);
     struct fc_hash *carried = malloc(hashes.len + 1);
     assert_non_null(carried);
@@ -77,7 +77,7 @@ static void rotate(struct past *past, size_t most)
 static void step(struct past *past, uint64_t *rng, unsigned number)
 {
     struct fc_test_party *party = &past->parties[test_rng_below(rng, PARTIES)];
-    struct fc_buf record = {0};
+    struct fc_buf record = {};
     struct fc_hash key = fc_key_hash(fc_span_str("urn:1")), commitment = key;
     switch (test_rng_below(rng, 13)) {
     case 0:
@@ -147,7 +147,7 @@ static void end(struct past *past)
 /* All answers but which charters there are: the first two lines. */
 static void dump(const struct fc_ledger *ledger, const struct past *past, struct fc_buf *out)
 {
-    struct fc_buf all = {0};
+    struct fc_buf all = {};
     size_t at = 0;
     fc_test_ledger_dump(ledger, &past->question, &all);
     for (int lines = 0; lines < 2; at++)
@@ -160,7 +160,7 @@ static void dump(const struct fc_ledger *ledger, const struct past *past, struct
 
 static size_t carried(const struct past *past, size_t most, enum fc_err expected)
 {
-    struct fc_buf hashes = {0};
+    struct fc_buf hashes = {};
     assert_int_equal(fc_ledger_carry_over(past->ledger, most, &hashes), expected);
     size_t count = hashes.len / sizeof(struct fc_hash);
     fc_buf_finish(&hashes);
@@ -170,12 +170,12 @@ static size_t carried(const struct past *past, size_t most, enum fc_err expected
 /* What the next charter says to who was there, and to who comes later. */
 static void expect_the_same(struct past *past, size_t most)
 {
-    struct fc_buf before = {0}, after = {0}, later = {0};
+    struct fc_buf before = {}, after = {}, later = {};
     struct fc_ledger *newcomer = fc_test_ledger(&past->fed);
     dump(past->ledger, past, &before);
     rotate(past, most);
     dump(past->ledger, past, &after);
-    fc_test_ledger_fill(newcomer, past->records, past->count, NULL);
+    fc_test_ledger_fill(newcomer, past->records, past->count, nullptr);
     dump(newcomer, past, &later);
     assert_string_equal((const char *)after.data, (const char *)before.data);
     assert_string_equal((const char *)later.data, (const char *)before.data);
@@ -194,7 +194,7 @@ static void what_stays_behind_changes_nothing(void **state)
         begin(&past, seed);
         size_t all = carried(&past, SIZE_MAX, FC_OK), most = all;
         assert_int_equal(carried(&past, all, FC_OK), all);
-        struct fc_buf hashes = {0};
+        struct fc_buf hashes = {};
         while (most > 0 && fc_ledger_carry_over(past.ledger, most - 1, &hashes) == FC_OK) {
             most--;
             assert_int_equal(carried(&past, most, FC_OK), most);
@@ -212,7 +212,7 @@ static void the_oldest_stays_behind(void **state)
 {
     (void)state;
     struct past past;
-    struct fc_buf hashes = {0};
+    struct fc_buf hashes = {};
     memset(&past, 0, sizeof past);
     fc_test_federation_init(&past.fed, "oldest", 3);
     past.ledger = fc_test_ledger(&past.fed);
@@ -246,5 +246,5 @@ int main(void)
         cmocka_unit_test(what_stays_behind_changes_nothing),
         cmocka_unit_test(the_oldest_stays_behind),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

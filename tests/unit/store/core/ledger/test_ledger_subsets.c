@@ -72,7 +72,7 @@ static const struct fc_test_federation *add_charter(const char *name,
     assert_true(world.charter_count < CHARTERS_MAX);
     struct fc_test_federation *next = &world.charters[world.charter_count++];
     *next = *previous;
-    next->charter_record = next->carry_record = (struct fc_buf){0};
+    next->charter_record = next->carry_record = (struct fc_buf){};
     fc_test_rotate(next, name, 1, carried, count);
     add_record(name, &next->charter_record);
     if (count > 0)
@@ -95,7 +95,7 @@ static struct fc_test_party *copy_of(const struct fc_test_party *party)
 {
     struct fc_test_party *copy = next_party();
     *copy = *party;
-    copy->certificate_record = (struct fc_buf){0};
+    copy->certificate_record = (struct fc_buf){};
     return copy;
 }
 
@@ -133,14 +133,14 @@ static const struct fc_test_party *add_recovery(const char *name, const struct f
 static void add_descriptor(const char *name, const struct fc_test_party *party)
 {
     const struct fc_test_box node = fc_test_box(name, 0);
-    fc_test_descriptor(party, &node, NULL, 1, &add_item(name)->record);
+    fc_test_descriptor(party, &node, nullptr, 1, &add_item(name)->record);
 }
 
 static void add_cut_off(const char *name, const struct fc_test_party *party)
 {
     char region[FC_TEXT_BYTES_MAX];
     struct fc_descriptor cut_off = fc_cut_off_make(&party->feed.pub, 0, region);
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     cut_off.federation = founded->id;
     cut_off.participant = party->id;
     cut_off.time_ms = FC_TEST_NOW_MS + 1;
@@ -159,8 +159,8 @@ static void add_revocation(const char *name, const struct fc_test_party *party,
 static struct fc_hash add_rule(const char *name, const struct fc_hash *subject, struct fc_rule rule,
                                const struct fc_test_federation *charter)
 {
-    struct fc_buf reason = {0};
-    struct fc_buf body = {0};
+    struct fc_buf reason = {};
+    struct fc_buf body = {};
     assert_int_equal(fc_rule_write(&rule, &reason), FC_OK);
     struct fc_takedown takedown = {.federation = founded->id,
                                    .charter = charter->charter_hash,
@@ -193,14 +193,14 @@ static void sign_first_head(const struct fc_test_party *party, uint64_t variant,
         .participant = party->id,
         .version = fc_version_make(certificate->incarnation, certificate->floor + 1),
         .time_ms = FC_TEST_NOW_MS + variant,
-        .ops = fc_ops_hash(fc_span(NULL, 0))};
+        .ops = fc_ops_hash(fc_span(nullptr, 0))};
     fc_test_head_by(&head, &party->feed, out);
 }
 
 static void add_evidence(const char *name, const struct fc_test_party *party)
 {
-    struct fc_buf one = {0};
-    struct fc_buf other = {0};
+    struct fc_buf one = {};
+    struct fc_buf other = {};
     sign_first_head(party, 1, &one);
     sign_first_head(party, 2, &other);
     fc_test_evidence(founded, &one, &other, &add_item(name)->record);
@@ -241,11 +241,12 @@ static void rival_charters_and_pins(void **state)
     const struct fc_test_federation *second =
         add_charter("charter 2", founded, &acme->certificate_hash, 1);
     add_pin("the pin of charter 2", second);
-    const struct fc_test_federation *third = add_charter("charter 3", second, NULL, 0);
+    const struct fc_test_federation *third = add_charter("charter 3", second, nullptr, 0);
     add_pin("the pin of charter 3", third);
     add_charter("a rival of charter 3", second, &acme->certificate_hash, 1);
-    const struct fc_test_federation *rival = add_charter("a rival of charter 2", founded, NULL, 0);
-    const struct fc_test_federation *beyond = add_charter("its successor", rival, NULL, 0);
+    const struct fc_test_federation *rival =
+        add_charter("a rival of charter 2", founded, nullptr, 0);
+    const struct fc_test_federation *beyond = add_charter("its successor", rival, nullptr, 0);
     const struct fc_test_party *bolt = add_admission("Bolt under the rival", "bolt", rival);
     ask_head(add_certificate("Bolt renewed under charter 3", bolt, 2, third));
     add_revocation("Acme removed under that successor", acme, FC_REVOKE_REMOVE, beyond);
@@ -257,10 +258,11 @@ static void rival_charters_and_pins(void **state)
 static void member_admitted_beyond_a_rival(void **state)
 {
     (void)state;
-    const struct fc_test_federation *second = add_charter("charter 2", founded, NULL, 0);
+    const struct fc_test_federation *second = add_charter("charter 2", founded, nullptr, 0);
     add_pin("the pin of charter 2", second);
-    const struct fc_test_federation *rival = add_charter("a rival of charter 2", founded, NULL, 0);
-    const struct fc_test_federation *beyond = add_charter("its successor", rival, NULL, 0);
+    const struct fc_test_federation *rival =
+        add_charter("a rival of charter 2", founded, nullptr, 0);
+    const struct fc_test_federation *beyond = add_charter("its successor", rival, nullptr, 0);
     const struct fc_test_party *first = add_admission("Bolt under that successor", "bolt", beyond);
     const struct fc_test_party *recovered = add_recovery("its recovery", first, 1);
     add_recovery("a conflicting recovery", first, 2);
@@ -288,8 +290,9 @@ static void member_renewed_beyond_a_rival(void **state)
     const struct fc_test_federation *second =
         add_charter("charter 2", founded, &acme->certificate_hash, 1);
     add_pin("the pin of charter 2", second);
-    const struct fc_test_federation *rival = add_charter("a rival of charter 2", founded, NULL, 0);
-    const struct fc_test_federation *beyond = add_charter("its successor", rival, NULL, 0);
+    const struct fc_test_federation *rival =
+        add_charter("a rival of charter 2", founded, nullptr, 0);
+    const struct fc_test_federation *beyond = add_charter("its successor", rival, nullptr, 0);
     const struct fc_test_party *renewed = add_certificate("a renewal under it", acme, 2, beyond);
     const struct fc_test_party *once = add_recovery("a recovery of that", renewed, 1);
     const struct fc_test_party *twice = add_recovery("a second recovery", once, 2);
@@ -342,7 +345,7 @@ static void removal_freezing_and_renewal(void **state)
     const struct fc_hash carried[] = {acme->certificate_hash, renewed->certificate_hash};
     const struct fc_test_federation *second = add_charter("charter 2", founded, carried, 2);
     add_pin("the pin of charter 2", second);
-    const struct fc_test_federation *rival = add_charter("a rival", founded, NULL, 0);
+    const struct fc_test_federation *rival = add_charter("a rival", founded, nullptr, 0);
     add_revocation("a removal of the first certificate", acme, FC_REVOKE_REMOVE, founded);
     add_revocation("a freeze under charter 2", renewed, FC_REVOKE_FREEZE, second);
     add_revocation("a removal under charter 2", renewed, FC_REVOKE_REMOVE, second);
@@ -369,8 +372,8 @@ static void rule_sets(void **state)
     add_rule("private on, which no list has", federation, section("private", 1), founded);
     const struct fc_test_federation *second = add_charter("charter 2", founded, carried, 3);
     add_pin("the pin of charter 2", second);
-    const struct fc_test_federation *rival = add_charter("a rival", founded, NULL, 0);
-    const struct fc_test_federation *beyond = add_charter("its successor", rival, NULL, 0);
+    const struct fc_test_federation *rival = add_charter("a rival", founded, nullptr, 0);
+    const struct fc_test_federation *beyond = add_charter("its successor", rival, nullptr, 0);
     add_rule("a lift", &acme->id, lift, second);
     add_rule("rule set 2", federation, section("validation", 2), second);
     add_rule("another rule set 2", federation, section("validation", 2), second);
@@ -388,5 +391,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(removal_freezing_and_renewal, setup, teardown),
         cmocka_unit_test_setup_teardown(rule_sets, setup, teardown),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -26,7 +26,7 @@ static void certify(struct fc_test_case *test, uint64_t g, uint16_t incarnation)
 
 static void add_rule(struct fc_test_case *test, uint64_t serial)
 {
-    struct fc_buf rule = {0};
+    struct fc_buf rule = {};
     fc_test_privacy_rule(&test->fed, true, serial, &rule);
     assert_ok(fc_test_add(&test->a, &rule));
     fc_buf_finish(&rule);
@@ -46,7 +46,7 @@ static void expect_numbers(struct fc_test_case *test, uint64_t last_g, uint16_t 
 static void test_only_numbers_that_are_close_by_are_skipped(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_buf revocation = {0};
+    struct fc_buf revocation = {};
     const struct fc_hash first = test->acme.certificate_hash;
     const struct fc_hash genuine = rotate(test, "genuine", &first);
     certify(test, FC_NUMBER_MAX, UINT16_MAX);
@@ -69,8 +69,8 @@ static void test_a_later_dispute_revives_no_numbers(void **state)
     struct fc_test_case *test = *state;
     struct fc_test_federation second =
         fc_test_successor(&test->fed, "second", &test->acme.certificate_hash);
-    struct fc_test_federation left = fc_test_successor(&second, "left", NULL);
-    struct fc_test_federation right = fc_test_successor(&second, "right", NULL);
+    struct fc_test_federation left = fc_test_successor(&second, "left", nullptr);
+    struct fc_test_federation right = fc_test_successor(&second, "right", nullptr);
     fc_test_add_charter(&test->a, &second);
     certify(test, FC_NUMBER_MAX, UINT16_MAX);
     fc_test_add_charter(&test->a, &left);
@@ -130,7 +130,7 @@ static void test_certificates_that_do_not_count_are_few(void **state)
     rotate(test, "genuine", &test->acme.certificate_hash);
     for (uint64_t g = 2; g < 2 + 256; g++)
         certify(test, g, 1);
-    fc_test_renew(&test->acme, &test->fed, NULL);
+    fc_test_renew(&test->acme, &test->fed, nullptr);
     assert_int_equal(fc_test_add(&test->a, &test->acme.certificate_record), FC_E_AGAIN);
 }
 
@@ -143,5 +143,5 @@ int main(void)
         FC_TEST_BOTH(test_an_owner_recovers_below_a_head_from_a_dispute),
         FC_TEST_ON(test_certificates_that_do_not_count_are_few, "", 0),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -56,10 +56,10 @@ static void test_omitting_the_certificate_hides_nothing(void **state)
 static void test_a_late_recovery_with_that_key_clears_the_mark(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_buf recovery = {0};
+    struct fc_buf recovery = {};
     fc_test_recover(&test->acme, 1, 0);
     fc_buf_append(&recovery, test->acme.certificate_record.data, test->acme.certificate_record.len);
-    fc_test_renew(&test->acme, &test->fed, NULL);
+    fc_test_renew(&test->acme, &test->fed, nullptr);
     assert_ok(fc_test_add(&test->a, &test->acme.certificate_record));
     remember(test);
     assert_int_equal(mark_of_acme(test), FC_IMPOSED_FEED_KEY);
@@ -75,5 +75,5 @@ int main(void)
         FC_TEST_BOTH(test_omitting_the_certificate_hides_nothing),
         FC_TEST_BOTH(test_a_late_recovery_with_that_key_clears_the_mark),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -65,12 +65,12 @@ static void test_a_rival_on_day_15_is_only_evidence(void **state)
     fc_test_node_reopen(&test->a);
     assert_false(is_disputed(test));
     assert_true(fc_ledger_is_in_chain(ledger_of(test), &genuine));
-    assert_true(fc_settling_has_new_rival(test->a.replica, fc_ledger_charter(ledger_of(test), NULL),
-                                          &reported));
+    assert_true(fc_settling_has_new_rival(test->a.replica,
+                                          fc_ledger_charter(ledger_of(test), nullptr), &reported));
     assert_true(fc_hash_eq(&reported, &rival));
     fc_test_pin(&test->a, &genuine); /* acknowledges it */
     assert_false(fc_settling_has_new_rival(test->a.replica,
-                                           fc_ledger_charter(ledger_of(test), NULL), &reported));
+                                           fc_ledger_charter(ledger_of(test), nullptr), &reported));
     fc_test_pin(&test->a, &rival); /* the operator has the last word */
     run_on_day(test, 100, period_ms);
     assert_true(fc_ledger_is_in_chain(ledger_of(test), &rival));
@@ -100,7 +100,7 @@ static void test_a_clock_that_was_ahead_starts_the_period_again(void **state)
 static void test_each_charter_has_its_own_period(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_test_federation second = fc_test_successor(&test->fed, "second", NULL);
+    struct fc_test_federation second = fc_test_successor(&test->fed, "second", nullptr);
     fc_test_add_charter(&test->a, &second);
     run_on_day(test, 0, period_ms);
     add_successor(test, &second, "third");
@@ -115,11 +115,11 @@ static void test_each_charter_has_its_own_period(void **state)
 static void test_a_pin_covers_earlier_charters(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_test_federation second = fc_test_successor(&test->fed, "second", NULL);
+    struct fc_test_federation second = fc_test_successor(&test->fed, "second", nullptr);
     fc_test_add_charter(&test->a, &second);
     const struct fc_hash third = add_successor(test, &second, "third");
     fc_test_pin(&test->a, &third);
-    fc_test_rotate(&test->fed, "rival", 3, NULL, 0);
+    fc_test_rotate(&test->fed, "rival", 3, nullptr, 0);
     fc_test_add_charter(&test->a, &test->fed);
     assert_false(is_disputed(test));
     fc_test_federation_finish(&second);
@@ -130,7 +130,7 @@ static void test_a_rival_brings_nothing_with_it(void **state)
     struct fc_test_case *test = *state;
     const struct fc_hash genuine = add_successor(test, &test->fed, "genuine");
     struct fc_test_federation rival = fc_test_successor(&test->fed, "rival", &genuine);
-    struct fc_test_federation after = fc_test_successor(&rival, "after", NULL);
+    struct fc_test_federation after = fc_test_successor(&rival, "after", nullptr);
     fc_test_pin(&test->a, &genuine);
     assert_ok(fc_test_add(&test->a, &rival.charter_record));
     assert_int_equal(fc_test_add(&test->a, &rival.carry_record), FC_E_EXCLUDED);
@@ -153,12 +153,12 @@ static void test_a_rival_brings_nothing_with_it(void **state)
 static void test_a_dispute_stores_few_successors(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_test_federation rival = fc_test_successor(&test->fed, "rival", NULL);
+    struct fc_test_federation rival = fc_test_successor(&test->fed, "rival", nullptr);
     unsigned stored = 1;
     add_successor(test, &test->fed, "genuine");
     enum fc_err err;
     while ((err = fc_test_add(&test->a, &rival.charter_record)) == FC_OK && stored++ < 1000)
-        fc_test_rotate(&rival, "rival", 1, NULL, 0);
+        fc_test_rotate(&rival, "rival", 1, nullptr, 0);
     assert_int_equal(err, FC_E_DISPUTED);
     assert_int_equal(stored, 256);
     fc_test_federation_finish(&rival);
@@ -167,7 +167,7 @@ static void test_a_dispute_stores_few_successors(void **state)
 static void test_a_newcomer_that_is_shown_only_the_rival_waits(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_test_federation genuine = fc_test_successor(&test->fed, "genuine", NULL);
+    struct fc_test_federation genuine = fc_test_successor(&test->fed, "genuine", nullptr);
     assert_ok(fc_replica_begin(test->a.replica));
     assert_ok(fc_replica_pin_when_held(test->a.replica, &genuine.charter_hash));
     assert_ok(fc_replica_commit(test->a.replica));
@@ -193,5 +193,5 @@ int main(void)
         FC_TEST_ON(test_a_dispute_stores_few_successors, "", 0),
         FC_TEST_BOTH(test_a_newcomer_that_is_shown_only_the_rival_waits),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -33,7 +33,7 @@ static void expect_held(struct fc_test_case *test, const struct fc_buf *genuine)
 
 static void add_padded(struct fc_test_case *test, const struct fc_buf *genuine)
 {
-    struct fc_buf padded = {0};
+    struct fc_buf padded = {};
     pad(genuine, &padded);
     assert_ok(fc_test_add(&test->a, &padded));
     expect_held(test, genuine);
@@ -43,13 +43,13 @@ static void add_padded(struct fc_test_case *test, const struct fc_buf *genuine)
 static void test_attached_signatures_are_not_stored(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_buf rule = {0};
+    struct fc_buf rule = {};
     add_padded(test, &test->other.certificate_record);
     fc_test_recover(&test->acme, 1, 0);
     add_padded(test, &test->acme.certificate_record);
     fc_test_privacy_rule(&test->fed, true, 1, &rule);
     add_padded(test, &rule);
-    fc_test_rotate(&test->fed, "next", 3, NULL, 0);
+    fc_test_rotate(&test->fed, "next", 3, nullptr, 0);
     add_padded(test, &test->fed.charter_record);
     fc_buf_finish(&rule);
 }
@@ -57,9 +57,9 @@ static void test_attached_signatures_are_not_stored(void **state)
 static void test_nor_are_those_inside_evidence(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_test_federation one = fc_test_successor(&test->fed, "one", NULL);
-    struct fc_test_federation two = fc_test_successor(&test->fed, "two", NULL);
-    struct fc_buf padded = {0}, evidence = {0}, genuine = {0};
+    struct fc_test_federation one = fc_test_successor(&test->fed, "one", nullptr);
+    struct fc_test_federation two = fc_test_successor(&test->fed, "two", nullptr);
+    struct fc_buf padded = {}, evidence = {}, genuine = {};
     pad(&one.charter_record, &padded);
     fc_test_evidence(&test->fed, &padded, &two.charter_record, &evidence);
     fc_test_evidence(&test->fed, &one.charter_record, &two.charter_record, &genuine);
@@ -79,5 +79,5 @@ int main(void)
         FC_TEST_BOTH(test_attached_signatures_are_not_stored),
         FC_TEST_BOTH(test_nor_are_those_inside_evidence),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -101,7 +101,7 @@ static void add_revocation(struct scene *scene, const struct fc_test_party *part
                            fc_version last_valid, const struct fc_hash *last_head,
                            enum fc_revocation_mode mode)
 {
-    struct fc_buf record = {0};
+    struct fc_buf record = {};
     fc_test_revocation_at(party, &scene->fed, last_valid, last_head, mode, &record);
     assert_ok(fc_test_add(&scene->node, &record));
     fc_buf_finish(&record);
@@ -190,7 +190,7 @@ static void test_no_ledger_holds_a_receipt(void **state)
 {
     struct scene *scene = *state;
     struct fc_unpack in;
-    struct fc_buf record = {0};
+    struct fc_buf record = {};
     fc_unpack_init(&in, fc_buf_span(&scene->receipts[0]));
     fc_unpack_array(&in, 3, 3);
     fc_buf_put(&record, fc_unpack_bin(&in, FC_RECORD_BYTES_MAX));
@@ -230,7 +230,7 @@ static void test_a_frozen_feed_vouches_only_for_the_named_head(void **state)
 static void test_a_second_head_contests_the_proof(void **state)
 {
     struct scene *scene = *state;
-    struct fc_buf one = {0}, other = {0}, evidence = {0};
+    struct fc_buf one = {}, other = {}, evidence = {};
     struct fc_head head = scene->proof.head;
     fc_test_head(&scene->acme, &head, &one);
     head.time_ms++;
@@ -273,19 +273,19 @@ static void test_a_witness_must_sign_with_its_own_current_key(void **state)
     add_certificate(scene, &scene->witness);
     assert_int_equal(receipt_validity(scene), FC_RECEIPT_KEY_REPLACED);
     prove_with_witness(scene);
-    assert_int_equal(fc_receipt_validity(NULL, receipt), FC_RECEIPT_VALID);
+    assert_int_equal(fc_receipt_validity(nullptr, receipt), FC_RECEIPT_VALID);
 
-    fc_test_renew(&scene->witness, &scene->fed, NULL);
+    fc_test_renew(&scene->witness, &scene->fed, nullptr);
     add_certificate(scene, &scene->witness);
     prove_with_witness(scene);
-    assert_int_equal(fc_receipt_validity(NULL, receipt), FC_RECEIPT_NEEDS_RECORDS);
+    assert_int_equal(fc_receipt_validity(nullptr, receipt), FC_RECEIPT_NEEDS_RECORDS);
     assert_int_equal(receipt_validity(scene), FC_RECEIPT_VALID);
 
     const struct fc_test_key imposed = fc_test_key("imposed", 0);
     fc_test_renew(&scene->witness, &scene->fed, &imposed);
     add_certificate(scene, &scene->witness);
     prove_with_witness(scene);
-    assert_int_equal(fc_receipt_validity(NULL, receipt), FC_RECEIPT_NEEDS_RECORDS);
+    assert_int_equal(fc_receipt_validity(nullptr, receipt), FC_RECEIPT_NEEDS_RECORDS);
     assert_int_equal(receipt_validity(scene), FC_RECEIPT_KEY_IMPOSED);
 }
 
@@ -331,7 +331,7 @@ static void add_vector(struct scene *scene, json_t *list, const char *name, uint
 static void add_own_receipt(struct scene *scene)
 {
     struct fc_checkpoint receipt = fc_receipt_for(&scene->proof.head, &scene->proof.head_hash);
-    struct fc_buf body = {0}, bytes = {0};
+    struct fc_buf body = {}, bytes = {};
     receipt.participant = scene->acme.id;
     receipt.charter = scene->fed.charter_hash;
     receipt.time_ms = later_ms;
@@ -374,7 +374,7 @@ static void test_vectors(void **state)
     json_t *made = make_vectors(*state);
     if (getenv("FEDCAT_VECTORS_WRITE"))
         assert_int_equal(json_dump_file(made, vectors_path, JSON_INDENT(1)), 0);
-    json_t *frozen = json_load_file(vectors_path, JSON_REJECT_DUPLICATES, NULL);
+    json_t *frozen = json_load_file(vectors_path, JSON_REJECT_DUPLICATES, nullptr);
     assert_true(json_equal(made, frozen));
     json_decref(made);
     json_decref(frozen);
@@ -397,5 +397,5 @@ int main(void)
         WITH_SCENE(test_a_certificate_that_the_records_lack_is_refused),
         WITH_SCENE(test_vectors),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -75,7 +75,7 @@ static void a_document_names_parts(void **state)
     named = (struct named){.left = 1};
     assert_int_equal(fc_part_each_reference(whole, document, note, &named), FC_E_AGAIN);
     assert_string_equal(named.keys, "urn:x:1#fedcat-part-01 ");
-    assert_int_equal(fc_part_each_reference(whole, fc_span(NULL, 0), note, &named), FC_OK);
+    assert_int_equal(fc_part_each_reference(whole, fc_span(nullptr, 0), note, &named), FC_OK);
 }
 
 int main(void)
@@ -85,5 +85,5 @@ int main(void)
         cmocka_unit_test(keys_are_made_of_bits),
         cmocka_unit_test(a_document_names_parts),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

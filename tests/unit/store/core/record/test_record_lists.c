@@ -61,5 +61,5 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(the_protocol_lists_them),
                                        cmocka_unit_test(the_api_lists_them)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

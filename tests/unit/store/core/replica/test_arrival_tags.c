@@ -53,7 +53,7 @@ static void test_arrivals_keep_their_tags(void **state)
 static void test_a_tag_outlives_an_aborted_transaction(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_test_batch batch = {0};
+    struct fc_test_batch batch = {};
     const uint32_t tag = renew(&test->a, 7);
     fc_test_batch_put(&batch, "urn:lost", "{}");
     assert_ok(fc_replica_begin(test->a.replica));
@@ -114,5 +114,5 @@ int main(void)
         FC_TEST_ON(test_positions_after_a_rollback, "", 0),
         FC_TEST_ON(test_the_oldest_tag_is_dropped, "", 1),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -86,9 +86,9 @@ static bool is_vouched_for(struct fc_test_node *holder, const char *key)
 
 static void deprecate(void)
 {
-    struct fc_test_batch batch = {0};
+    struct fc_test_batch batch = {};
     fc_test_batch_status(&batch, KEY, FC_STATUS_DEPRECATED);
-    assert_ok(fc_test_publish(&node, &acme, &batch, NULL));
+    assert_ok(fc_test_publish(&node, &acme, &batch, nullptr));
     fc_test_batch_finish(&batch);
 }
 
@@ -156,5 +156,5 @@ int main(void)
                                         tear_down),
         cmocka_unit_test_setup_teardown(a_restricted_entry_has_none, set_up, tear_down),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -83,7 +83,7 @@ static void publish_until(struct scene *scene, unsigned last)
 static void play(struct scene *scene, const struct story *story)
 {
     struct fc_hash last_head = {{0}};
-    struct fc_buf record = {0};
+    struct fc_buf record = {};
     for (int i = 0; i < 4 && story->held[i] != 0; i++) {
         publish_until(scene, story->held[i]);
         hold(scene);
@@ -95,15 +95,15 @@ static void play(struct scene *scene, const struct story *story)
         tell(scene, &scene->acme.certificate_record);
     }
     if (story->opened) {
-        struct fc_test_batch nothing = {0};
+        struct fc_test_batch nothing = {};
         fc_test_batch_put(&nothing, "urn:two", "{}");
-        assert_ok(fc_test_publish(&scene->author, &scene->acme, &nothing, NULL));
+        assert_ok(fc_test_publish(&scene->author, &scene->acme, &nothing, nullptr));
         fc_test_batch_finish(&nothing);
         hold(scene);
     }
     if (story->last_valid != 0) {
         fc_test_revocation_at(&scene->acme, &scene->fed, fc_version_make(1, story->last_valid),
-                              story->named ? &last_head : NULL, FC_REVOKE_FREEZE, &record);
+                              story->named ? &last_head : nullptr, FC_REVOKE_FREEZE, &record);
         tell(scene, &record);
     }
     fc_buf_finish(&record);
@@ -114,7 +114,7 @@ static json_t *heads_of(struct scene *scene, uint32_t *best)
 {
     json_t *heads = json_array();
     for (uint32_t i = 0; i < scene->count; i++) {
-        struct fc_buf record = {0};
+        struct fc_buf record = {};
         json_t *better = json_array();
         fc_test_head_of(&scene->nodes[i], &scene->acme.id, &record);
         for (uint32_t j = 0; j < scene->count; j++) {
@@ -210,5 +210,5 @@ static void which_head_stands(void **state)
 int main(void)
 {
     static const struct CMUnitTest tests[] = {cmocka_unit_test(which_head_stands)};
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

@@ -23,14 +23,14 @@ static fc_version publish(struct fc_test_case *test, struct fc_test_batch *batch
     fc_version version;
     assert_ok(fc_test_publish(&test->a, &test->acme, batch, &version));
     fc_test_batch_finish(batch);
-    *batch = (struct fc_test_batch){0};
+    *batch = (struct fc_test_batch){};
     return version;
 }
 
 static fc_version publish_puts(struct fc_test_case *test, unsigned first, unsigned count,
                                char filler)
 {
-    struct fc_test_batch batch = {0};
+    struct fc_test_batch batch = {};
     add_puts(&batch, first, count, filler);
     return publish(test, &batch);
 }
@@ -39,9 +39,9 @@ static fc_version publish_puts(struct fc_test_case *test, unsigned first, unsign
 static size_t pass_next(struct fc_test_case *test, fc_version since)
 {
     struct fc_large_version large;
-    struct fc_version_block block = {0};
+    struct fc_version_block block = {};
     struct fc_load *load;
-    struct fc_buf head = {0};
+    struct fc_buf head = {};
     struct fc_record record;
     size_t bytes = 0;
     assert_ok(fc_large_version_find(test->a.replica, &test->acme.id, since, &large));
@@ -68,9 +68,9 @@ static size_t pass_next(struct fc_test_case *test, fc_version since)
 
 static bool has_ops(struct fc_test_case *test)
 {
-    struct fc_buf head = {0};
+    struct fc_buf head = {};
     bool result = false;
-    assert_ok(fc_replica_head(test->b.replica, &test->acme.id, &head, NULL, &result));
+    assert_ok(fc_replica_head(test->b.replica, &test->acme.id, &head, nullptr, &result));
     fc_buf_finish(&head);
     return result;
 }
@@ -78,7 +78,7 @@ static bool has_ops(struct fc_test_case *test)
 static void puts_statuses_and_deletes_are_rebuilt(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_test_batch batch = {0};
+    struct fc_test_batch batch = {};
     const fc_version first = publish_puts(test, 0, 2 * COUNT, 'a');
     pass_next(test, 0);
     assert_true(has_ops(test));
@@ -144,5 +144,5 @@ int main(void)
         FC_TEST_BOTH(merged_versions_get_no_operations),
         FC_TEST_BOTH(a_local_takedown_counts_as_a_withdrawal),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

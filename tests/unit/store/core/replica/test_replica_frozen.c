@@ -11,7 +11,7 @@ static void publish(struct fc_test_case *test, struct fc_test_node *node, const 
 static void freeze(struct fc_test_case *test, struct fc_test_node *node, fc_version last_valid,
                    const struct fc_hash *last_head)
 {
-    struct fc_buf record = {0};
+    struct fc_buf record = {};
     fc_test_revocation_at(&test->acme, &test->fed, last_valid, last_head, FC_REVOKE_FREEZE,
                           &record);
     assert_ok(fc_test_add(node, &record));
@@ -45,7 +45,7 @@ static void test_the_named_head_stands(void **state)
     assert_ok(fc_test_catch_up(&test->b, &test->a, &test->acme.id, FC_LOAD_WALK, FC_BLOCK_BYTES));
     fc_test_expect_equal(&test->a, &test->b);
     fc_test_expect(&test->a, &test->acme.id, "urn:one", "{\"a\":1}");
-    fc_test_expect(&test->a, &test->acme.id, "urn:two", NULL);
+    fc_test_expect(&test->a, &test->acme.id, "urn:two", nullptr);
     assert_int_equal(judge(test, &test->b, &test->a), FC_E_KNOWN);
 }
 
@@ -55,8 +55,8 @@ static void test_else_the_lowest_above(void **state)
     publish(test, &test->a, "urn:zero", "{}");
     assert_ok(fc_test_pass_delta(&test->a, &test->b, &test->acme.id, true));
     part(test);
-    freeze(test, &test->a, fc_version_make(1, 1), NULL);
-    freeze(test, &test->b, fc_version_make(1, 1), NULL);
+    freeze(test, &test->a, fc_version_make(1, 1), nullptr);
+    freeze(test, &test->b, fc_version_make(1, 1), nullptr);
     assert_int_equal(judge(test, &test->a, &test->b), FC_E_REVOKED);
     assert_int_equal(judge(test, &test->b, &test->a), FC_E_GAP);
     assert_ok(fc_test_catch_up(&test->b, &test->a, &test->acme.id, FC_LOAD_WHOLE, FC_BLOCK_BYTES));
@@ -67,8 +67,8 @@ static void test_else_the_highest_below(void **state)
 {
     struct fc_test_case *test = *state;
     part(test);
-    freeze(test, &test->a, fc_version_make(1, 9), NULL);
-    freeze(test, &test->b, fc_version_make(1, 9), NULL);
+    freeze(test, &test->a, fc_version_make(1, 9), nullptr);
+    freeze(test, &test->b, fc_version_make(1, 9), nullptr);
     assert_int_equal(judge(test, &test->b, &test->a), FC_E_STALE);
     assert_int_equal(judge(test, &test->a, &test->b), FC_E_GAP);
     assert_ok(
@@ -81,7 +81,7 @@ static void test_a_thief_changes_nothing(void **state)
 {
     struct fc_test_case *test = *state;
     struct fc_feed valid = part(test);
-    freeze(test, &test->a, valid.version, NULL);
+    freeze(test, &test->a, valid.version, nullptr);
     publish(test, &test->b, "urn:one", "{\"by\":\"a thief\"}");
     assert_int_equal(judge(test, &test->b, &test->a), FC_E_CONTESTED);
     for (int i = 0; i < 4; i++)
@@ -95,8 +95,8 @@ static void test_a_newcomer_takes_what_is_there(void **state)
     struct fc_test_case *test = *state;
     publish(test, &test->a, "urn:one", "{\"a\":1}");
     publish(test, &test->a, "urn:two", "{\"a\":2}");
-    freeze(test, &test->a, fc_version_make(1, 1), NULL);
-    freeze(test, &test->b, fc_version_make(1, 1), NULL);
+    freeze(test, &test->a, fc_version_make(1, 1), nullptr);
+    freeze(test, &test->b, fc_version_make(1, 1), nullptr);
     assert_int_equal(judge(test, &test->a, &test->b), FC_E_GAP);
     assert_ok(fc_test_catch_up(&test->a, &test->b, &test->acme.id, FC_LOAD_WHOLE, FC_BLOCK_BYTES));
     fc_test_expect_equal(&test->a, &test->b);
@@ -138,7 +138,7 @@ static bool is_seen(struct fc_test_case *test, struct fc_test_node *node)
 {
     struct fc_feed feed;
     struct fc_entry entry;
-    struct fc_buf hold = {0};
+    struct fc_buf hold = {};
     struct fc_digest digest;
     struct fc_hash key_hash = fc_key_hash(fc_span_str("urn:one"));
     bool has_feed = fc_replica_feed(node->replica, &test->acme.id, &feed) == FC_OK;
@@ -158,7 +158,7 @@ static bool is_seen(struct fc_test_case *test, struct fc_test_node *node)
 static void test_removed_and_admitted_again(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_buf removal = {0};
+    struct fc_buf removal = {};
     publish(test, &test->a, "urn:one", "{\"a\":1}");
     assert_ok(fc_test_pass_delta(&test->a, &test->b, &test->acme.id, true));
     fc_test_revocation(&test->acme, &test->fed, 0, FC_REVOKE_REMOVE, &removal);
@@ -185,7 +185,7 @@ static void test_not_carried_over_and_back(void **state)
 {
     struct fc_test_case *test = *state;
     publish(test, &test->a, "urn:one", "{\"a\":1}");
-    fc_test_rotate(&test->fed, "next", 3, NULL, 0);
+    fc_test_rotate(&test->fed, "next", 3, nullptr, 0);
     assert_ok(fc_test_add(&test->a, &test->fed.charter_record));
     assert_false(is_seen(test, &test->a));
     fc_test_node_reopen(&test->a);
@@ -231,5 +231,5 @@ int main(void)
         FC_TEST_BOTH(test_not_carried_over_and_back),
         FC_TEST_BOTH(test_an_old_store_is_looked_at_again),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

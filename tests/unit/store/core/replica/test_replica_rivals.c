@@ -11,7 +11,7 @@ static struct fc_hash add_rival(struct fc_test_case *test, const char *label,
 {
     struct fc_test_federation rival = test->fed;
     struct fc_hash carried[2] = {test->acme.certificate_hash};
-    rival.charter_record = rival.carry_record = (struct fc_buf){0};
+    rival.charter_record = rival.carry_record = (struct fc_buf){};
     if (decision)
         carried[1] = fc_test_parse(decision).hash;
     fc_test_rotate(&rival, label, 3, carried, decision ? 2 : 1);
@@ -28,9 +28,9 @@ static void dispute(struct fc_test_case *test, const struct fc_buf *decision, bo
                     struct fc_hash *first)
 {
     bool disputed;
-    *first = add_rival(test, "left", NULL);
+    *first = add_rival(test, "left", nullptr);
     assert_ok(fc_test_add(&test->a, decision));
-    add_rival(test, "right", rival_carries ? decision : NULL);
+    add_rival(test, "right", rival_carries ? decision : nullptr);
     fc_ledger_charter(fc_replica_ledger(test->a.replica), &disputed);
     assert_true(disputed);
     assert_int_equal(fc_test_verify(&test->a, false), 0);
@@ -48,7 +48,7 @@ static void expect_kept_by_pin(struct fc_test_case *test, const struct fc_hash *
 static void revoke_and_pin(struct fc_test_case *test, enum fc_revocation_mode mode,
                            bool rival_carries)
 {
-    struct fc_buf revocation = {0};
+    struct fc_buf revocation = {};
     struct fc_hash first;
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
     fc_test_revocation(&test->acme, &test->fed, 0, mode, &revocation);
@@ -76,7 +76,7 @@ static void test_a_freeze_that_both_omit(void **state)
 
 static void take_down(struct fc_test_case *test, bool rival_carries, struct fc_hash *first)
 {
-    struct fc_buf takedown = {0}, hold = {0};
+    struct fc_buf takedown = {}, hold = {};
     struct fc_content frame;
     struct fc_hash key = fc_key_hash(fc_span_str("urn:one"));
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
@@ -99,7 +99,7 @@ static void test_a_takedown_that_one_carries_holds(void **state)
 {
     struct fc_test_case *test = *state;
     struct fc_hash first, key = fc_key_hash(fc_span_str("urn:one"));
-    struct fc_buf content = {0};
+    struct fc_buf content = {};
     take_down(test, true, &first);
     assert_int_equal(fc_replica_content(test->a.replica, &test->acme.id, &key, &content),
                      FC_E_WITHHELD);
@@ -109,7 +109,7 @@ static void test_a_takedown_that_one_carries_holds(void **state)
 static void sign_rule(struct fc_test_case *test, const struct fc_hash *participant, const char *key,
                       const char *tag, struct fc_buf *out)
 {
-    struct fc_buf body = {0};
+    struct fc_buf body = {};
     const struct fc_takedown rule = {.federation = test->fed.id,
                                      .charter = test->fed.charter_hash,
                                      .participant = *participant,
@@ -124,7 +124,7 @@ static void sign_rule(struct fc_test_case *test, const struct fc_hash *participa
 static void test_a_block_that_both_omit(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_buf block = {0};
+    struct fc_buf block = {};
     struct fc_hash first;
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
     sign_rule(test, &test->acme.id, "urn:one", "[rule 1: block this key]", &block);
@@ -137,13 +137,13 @@ static void test_a_block_that_both_omit(void **state)
 static void test_a_lift_that_both_omit_still_ends_a_block(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_buf block = {0}, lift = {0};
+    struct fc_buf block = {}, lift = {};
     sign_rule(test, &test->acme.id, "urn:one", "[rule 1: block this key]", &block);
     sign_rule(test, &test->acme.id, "urn:one", "[rule 2: lift the block]", &lift);
     assert_ok(fc_test_add(&test->a, &block));
     assert_ok(fc_test_add(&test->a, &lift));
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
-    struct fc_hash first = add_rival(test, "left", NULL);
+    struct fc_hash first = add_rival(test, "left", nullptr);
     add_rival(test, "right", &block);
     expect_kept_by_pin(test, &first);
     fc_buf_finish(&block);
@@ -153,7 +153,8 @@ static void test_a_lift_that_both_omit_still_ends_a_block(void **state)
 static bool is_in_force(struct fc_test_case *test, const char *section)
 {
     const struct fc_hash name = fc_key_hash(fc_span_str(section));
-    return fc_ledger_ruling(fc_replica_ledger(test->a.replica), &test->fed.id, &name).held != NULL;
+    return fc_ledger_ruling(fc_replica_ledger(test->a.replica), &test->fed.id, &name).held !=
+           nullptr;
 }
 
 static void test_omitted_sections_are_suspended(void **state)
@@ -175,12 +176,12 @@ static void test_omitted_sections_are_suspended(void **state)
 static void test_a_privacy_rule_that_one_omits_cannot_open_the_federation(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_buf rule = {0};
+    struct fc_buf rule = {};
     struct fc_hash first;
     sign_rule(test, &test->fed.id, "private", "[rule 1: section private]", &rule);
     dispute(test, &rule, true, &first);
     assert_false(is_in_force(test, "private"));
-    const struct fc_privacy_memory none = {0};
+    const struct fc_privacy_memory none = {};
     assert_true(fc_privacy_rule(fc_replica_ledger(test->a.replica), &test->fed.id, &none).on);
     fc_buf_finish(&rule);
 }
@@ -198,5 +199,5 @@ int main(void)
         FC_TEST_BOTH(test_omitted_sections_are_suspended),
         FC_TEST_BOTH(test_a_privacy_rule_that_one_omits_cannot_open_the_federation),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

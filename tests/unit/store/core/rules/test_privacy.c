@@ -12,7 +12,7 @@
 
 static struct fc_takedown rule_with(struct fc_span data)
 {
-    struct fc_buf manifest = {0};
+    struct fc_buf manifest = {};
     assert_int_equal(fc_manifest_write(data, &manifest), FC_OK);
     struct fc_takedown rule = {.federation = {{1}},
                                .participant = {{1}},
@@ -79,5 +79,5 @@ int main(void)
         cmocka_unit_test(a_misleading_tag_does_not_disguise_the_rule),
         cmocka_unit_test(tags_leave_the_region_as_it_was),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

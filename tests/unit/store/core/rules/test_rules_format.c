@@ -35,7 +35,7 @@ static void tags_are_read_and_written(void **state)
         const json_t *row = json_array_get(tags, i);
         struct fc_span text = fc_span_str(text_of(row, "text"));
         struct fc_rule rule;
-        struct fc_buf out = {0};
+        struct fc_buf out = {};
         bool is_rule = fc_rule_read(text, &rule);
         assert_string_equal(kinds[rule.kind], text_of(row, "kind"));
         assert_int_equal(rule.serial, json_integer_value(json_object_get(row, "serial")));
@@ -67,8 +67,8 @@ static enum fc_err fetch(void *ctx, const struct fc_hash *hash, struct fc_buf *o
 
 static void check_section(const json_t *row)
 {
-    struct source source = {0};
-    struct fc_buf out = {0};
+    struct source source = {};
+    struct fc_buf out = {};
     char key[FC_CARRIER_KEY_BYTES];
     for (json_int_t i = 0; i < json_integer_value(json_object_get(row, "size")); i++)
         fc_buf_append(&source.data, &(uint8_t){(uint8_t)(i % 251)}, 1);
@@ -99,7 +99,7 @@ static void sections_are_cut_and_joined(void **state)
 
 static int load(void **state)
 {
-    *state = json_load_file(FEDCAT_SOURCE_DIR "/tests/vectors/rules.json", 0, NULL);
+    *state = json_load_file(FEDCAT_SOURCE_DIR "/tests/vectors/rules.json", 0, nullptr);
     return *state ? 0 : -1;
 }
 

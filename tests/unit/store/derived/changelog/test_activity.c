@@ -75,20 +75,20 @@ static void expect(struct fc_test_node *node, const char *const *lines)
     assert_int_equal(log->count, i);
     free(log);
 }
-#define EXPECT(node, ...) expect(node, (const char *[]){__VA_ARGS__, NULL})
+#define EXPECT(node, ...) expect(node, (const char *[]){__VA_ARGS__, nullptr})
 
 static void erase(struct fc_test_node *node, const struct fc_test_party *party, const char *key)
 {
-    struct fc_test_batch batch = {0};
+    struct fc_test_batch batch = {};
     fc_test_batch_delete(&batch, key);
-    assert_ok(fc_test_publish(node, party, &batch, NULL));
+    assert_ok(fc_test_publish(node, party, &batch, nullptr));
     fc_test_batch_finish(&batch);
 }
 
 static void test_what_came_changed_and_went(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_changelog_position place = {0};
+    struct fc_changelog_position place = {};
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
     follow(&test->a, &place, start_us);
     fc_test_publish_one(&test->a, &test->acme, "urn:two", "{\"a\":2}");
@@ -109,16 +109,16 @@ static void test_what_came_changed_and_went(void **state)
 static void test_status_ends_and_revives(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_changelog_position place = {0};
-    struct fc_test_batch batch = {0};
+    struct fc_changelog_position place = {};
+    struct fc_test_batch batch = {};
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
     follow(&test->a, &place, start_us);
     fc_test_batch_status(&batch, "urn:one", FC_STATUS_REVOKED);
-    assert_ok(fc_test_publish(&test->a, &test->acme, &batch, NULL));
+    assert_ok(fc_test_publish(&test->a, &test->acme, &batch, nullptr));
     follow(&test->a, &place, start_us);
     EXPECT(&test->a, "-urn:one");
     fc_test_batch_status(&batch, "urn:one", FC_STATUS_ACTIVE);
-    assert_ok(fc_test_publish(&test->a, &test->acme, &batch, NULL));
+    assert_ok(fc_test_publish(&test->a, &test->acme, &batch, nullptr));
     follow(&test->a, &place, start_us);
     EXPECT(&test->a, "+urn:one");
     fc_test_batch_finish(&batch);
@@ -131,12 +131,12 @@ static void test_first_start(void **state)
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":2}");
     fc_test_publish_one(&test->a, &test->acme, "urn:two", "{\"a\":2}");
-    follow(&test->a, &(struct fc_changelog_position){0}, start_us);
+    follow(&test->a, &(struct fc_changelog_position){}, start_us);
     struct log *before = read_log(&test->a);
     assert_int_equal(before->count, 2);
     assert_int_equal(before->lines[0].text[0], '+');
     fc_test_node_reopen(&test->a);
-    follow(&test->a, &(struct fc_changelog_position){0}, start_us + 1000);
+    follow(&test->a, &(struct fc_changelog_position){}, start_us + 1000);
     struct log *after = read_log(&test->a);
     assert_memory_equal(before, after, sizeof *before);
     free(before);
@@ -157,8 +157,8 @@ static enum fc_err note_range(void *ctx, const struct fc_activity_range *range)
 
 static struct ranges parts_of(struct fc_test_node *node)
 {
-    struct ranges volumes = {0}, parts = {0};
-    assert_ok(fc_activity_ranges(node->replica, FC_ACTIVITY_VOLUME, NULL, note_range, &volumes));
+    struct ranges volumes = {}, parts = {};
+    assert_ok(fc_activity_ranges(node->replica, FC_ACTIVITY_VOLUME, nullptr, note_range, &volumes));
     assert_true(volumes.count >= 1);
     for (size_t i = 0; i < volumes.count; i++) {
         assert_ok(fc_activity_ranges(node->replica, FC_ACTIVITY_PART, &volumes.list[i], note_range,
@@ -170,14 +170,14 @@ static struct ranges parts_of(struct fc_test_node *node)
 static void put_many(struct fc_test_node *node, const struct fc_test_party *party, unsigned count,
                      const char *content)
 {
-    struct fc_test_batch batch = {0};
+    struct fc_test_batch batch = {};
     char (*keys)[16] = calloc(count, sizeof *keys);
     assert_non_null(keys);
     for (unsigned i = 0; i < count; i++) {
         snprintf(keys[i], sizeof keys[i], "urn:%u", i);
         fc_test_batch_put(&batch, keys[i], content);
     }
-    assert_ok(fc_test_publish(node, party, &batch, NULL));
+    assert_ok(fc_test_publish(node, party, &batch, nullptr));
     fc_test_batch_finish(&batch);
     free(keys);
 }
@@ -185,7 +185,7 @@ static void put_many(struct fc_test_node *node, const struct fc_test_party *part
 static void test_parts_by_time(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_changelog_position place = {0};
+    struct fc_changelog_position place = {};
     put_many(&test->a, &test->acme, 450, "{\"a\":1}");
     follow_in(&test->a, &place, start_us, 64);
     struct ranges parts = parts_of(&test->a);
@@ -224,7 +224,7 @@ static void test_parts_by_time(void **state)
 static void test_deletions_end(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_changelog_position place = {0};
+    struct fc_changelog_position place = {};
     uint64_t year_us = 365ull * 24 * 3600 * 1000000, seconds;
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
     fc_test_publish_one(&test->a, &test->acme, "urn:two", "{\"a\":1}");
@@ -252,7 +252,7 @@ static void admit_other(struct fc_test_case *test)
 static void test_one_key_of_two(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_changelog_position place = {0};
+    struct fc_changelog_position place = {};
     admit_other(test);
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
     follow(&test->a, &place, start_us);
@@ -291,29 +291,29 @@ static void expect_of(struct fc_test_node *node, const struct fc_test_party *par
 static void test_by_participant(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_changelog_position place = {0};
+    struct fc_changelog_position place = {};
     admit_other(test);
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
     fc_test_publish_one(&test->a, &test->acme, "urn:two", "{\"a\":1}");
     follow(&test->a, &place, start_us);
     fc_test_publish_one(&test->a, &test->other, "urn:one", "{\"a\":2}");
     follow(&test->a, &place, start_us + 1000);
-    expect_of(&test->a, &test->acme, 2, NULL);
-    expect_of(&test->a, &test->other, 0, NULL);
+    expect_of(&test->a, &test->acme, 2, nullptr);
+    expect_of(&test->a, &test->other, 0, nullptr);
     erase(&test->a, &test->acme, "urn:one");
     erase(&test->a, &test->acme, "urn:two");
     follow(&test->a, &place, start_us + 2000);
     expect_of(&test->a, &test->acme, 1, "-urn:two");
     expect_of(&test->a, &test->other, 1, "~urn:one");
     follow(&test->a, &place, start_us + 366ull * 24 * 3600 * 1000000);
-    expect_of(&test->a, &test->acme, 0, NULL);
+    expect_of(&test->a, &test->acme, 0, nullptr);
 }
 
 static void test_owner_replaces_a_copy(void **state)
 {
     static const char key[] = "https://other.example/e";
     struct fc_test_case *test = *state;
-    struct fc_changelog_position place = {0};
+    struct fc_changelog_position place = {};
     struct log *tail = calloc(1, sizeof *tail);
     admit_other(test);
     fc_test_publish_one(&test->a, &test->acme, key, "{\"a\":1}");
@@ -323,7 +323,7 @@ static void test_owner_replaces_a_copy(void **state)
     fc_test_publish_one(&test->a, &test->acme, key, "{\"a\":3}");
     follow(&test->a, &place, start_us + 2000);
     expect_of(&test->a, &test->other, 1, "~https://other.example/e");
-    expect_of(&test->a, &test->acme, 0, NULL);
+    expect_of(&test->a, &test->acme, 0, nullptr);
 
     /* Subscribers hear of the owner's new entry, of its taking over, and of the copy's change. */
     assert_ok(fc_activity_tail(test->a.replica, start_us + 999, note, tail));
@@ -342,12 +342,12 @@ static void test_certificate_changes_the_holder(void **state)
 {
     static const char key[] = "https://new.example/e";
     struct fc_test_case *test = *state;
-    struct fc_changelog_position place = {0};
+    struct fc_changelog_position place = {};
     admit_other(test);
     fc_test_publish_one(&test->a, &test->other, key, "{\"a\":1}");
     fc_test_publish_one(&test->a, &test->acme, key, "{\"a\":2}");
     follow(&test->a, &place, start_us);
-    expect_of(&test->a, &test->acme, 1, NULL);
+    expect_of(&test->a, &test->acme, 1, nullptr);
     test->other.certificate.url = fc_span_str("https://new.example/");
     test->other.certificate.g++;
     fc_test_certify(&test->other, &test->fed);
@@ -359,14 +359,14 @@ static void test_certificate_changes_the_holder(void **state)
 static void test_log_without_index_gets_one(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_changelog_position place = {0};
+    struct fc_changelog_position place = {};
     const struct fc_activity_selection selection = {0, UINT64_MAX, &test->acme.id};
     uint64_t count;
     put_many(&test->a, &test->acme, 600, "{\"a\":1}");
     follow_in(&test->a, &place, start_us, 1000);
     assert_ok(fc_replica_begin(test->a.replica));
     for (const char *kind = "is"; *kind; kind++) {
-        struct fc_activity_key prefix = fc_activity_key(*kind, (struct fc_span){0});
+        struct fc_activity_key prefix = fc_activity_key(*kind, (struct fc_span){});
         struct fc_kv_scan scan =
             fc_kv_scan(test->a.replica->txn, FC_TABLE_LOCAL, fc_activity_key_span(&prefix));
         while (fc_kv_scan_next(&scan))
@@ -376,13 +376,13 @@ static void test_log_without_index_gets_one(void **state)
     assert_ok(fc_replica_commit(test->a.replica));
     assert_int_equal(fc_activity_count(test->a.replica, &selection, 1000, &count), FC_E_GAP);
     follow(&test->a, &place, start_us + 1000);
-    expect_of(&test->a, &test->acme, 600, NULL);
+    expect_of(&test->a, &test->acme, 600, nullptr);
 }
 
 /* A feed that was caught up with leaves no trace of what went, and what stayed does not move. */
 static void catch_up(struct fc_test_case *test, enum fc_load_mode mode)
 {
-    struct fc_changelog_position place = {0};
+    struct fc_changelog_position place = {};
     put_many(&test->a, &test->acme, 20, "{\"a\":1}");
     assert_ok(fc_test_catch_up(&test->a, &test->b, &test->acme.id, FC_LOAD_WHOLE, 4096));
     follow(&test->b, &place, start_us);
@@ -435,7 +435,7 @@ static void pass_content(struct fc_test_case *test, const char *key)
 {
     struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
     struct fc_entry entry;
-    struct fc_buf hold = {0}, plain = {0};
+    struct fc_buf hold = {}, plain = {};
     assert_ok(fc_replica_entry(test->a.replica, &test->acme.id, &key_hash, &hold, &entry));
     assert_ok(fc_replica_content(test->a.replica, &test->acme.id, &key_hash, &plain));
     struct fc_content content = {.key_hash = key_hash, .bytes = fc_buf_span(&plain)};
@@ -450,11 +450,11 @@ static void pass_content(struct fc_test_case *test, const char *key)
 static void test_contents_that_come_later(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_changelog_position place = {0};
+    struct fc_changelog_position place = {};
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
     assert_ok(fc_test_pass_delta(&test->a, &test->b, &test->acme.id, false));
     follow(&test->b, &place, start_us);
-    EXPECT(&test->b, NULL);
+    EXPECT(&test->b, nullptr);
     pass_content(test, "urn:one");
     follow(&test->b, &place, start_us);
     EXPECT(&test->b, "+urn:one");
@@ -464,11 +464,11 @@ static void test_contents_that_come_later(void **state)
 static void test_parts_of_a_whole(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_changelog_position place = {0}, other = {0};
-    struct fc_test_batch batch = {0};
+    struct fc_changelog_position place = {}, other = {};
+    struct fc_test_batch batch = {};
     fc_test_batch_put(&batch, "urn:one", "{\"a\":1}");
     fc_test_batch_put(&batch, "urn:one#fedcat-part-1", "{\"a\":2}");
-    assert_ok(fc_test_publish(&test->a, &test->acme, &batch, NULL));
+    assert_ok(fc_test_publish(&test->a, &test->acme, &batch, nullptr));
     fc_test_batch_finish(&batch);
     follow(&test->a, &place, start_us);
     EXPECT(&test->a, "+urn:one");
@@ -506,9 +506,9 @@ static void test_parts_of_a_whole(void **state)
 static void test_takedowns_and_revocations(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_changelog_position place = {0};
+    struct fc_changelog_position place = {};
     struct fc_hash one = fc_key_hash(fc_span_str("urn:one"));
-    struct fc_buf record = {0};
+    struct fc_buf record = {};
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
     fc_test_publish_one(&test->a, &test->acme, "urn:two", "{\"a\":1}");
     follow(&test->a, &place, start_us);
@@ -536,7 +536,7 @@ static void expect_received(struct fc_test_node *node, struct fc_hash record, ui
 
 static struct fc_hash add_freeze(struct fc_test_case *test, uint64_t seq)
 {
-    struct fc_buf record = {0};
+    struct fc_buf record = {};
     fc_test_revocation(&test->acme, &test->fed, fc_version_make(1, seq), FC_REVOKE_FREEZE, &record);
     assert_ok(fc_test_add(&test->a, &record));
     const struct fc_hash hash = fc_test_parse(&record).hash;
@@ -549,7 +549,7 @@ static void test_times_of_receipt(void **state)
 {
     const uint64_t second_us = 1000000, later_us = start_us + 3600 * second_us;
     struct fc_test_case *test = *state;
-    struct fc_changelog_position place = {0};
+    struct fc_changelog_position place = {};
     follow(&test->a, &place, start_us);
     const struct fc_hash prompt = add_freeze(test, 1);
     expect_received(&test->a, prompt, 0, false);
@@ -569,7 +569,7 @@ static void test_times_of_receipt(void **state)
 static void test_restored(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_changelog_position place = {0};
+    struct fc_changelog_position place = {};
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
     follow(&test->a, &place, start_us);
     assert_int_equal(parts_of(&test->a).count, 1);
@@ -586,7 +586,7 @@ static void test_restored(void **state)
 static void test_new_tag(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_changelog_position place = {0};
+    struct fc_changelog_position place = {};
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{}");
     follow(&test->a, &place, start_us);
     fc_arrival_tag_renew(test->a.replica, 1);
@@ -622,5 +622,5 @@ int main(void)
         BOTH(test_restored),
         BOTH(test_new_tag),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

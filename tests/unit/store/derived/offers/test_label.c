@@ -41,7 +41,7 @@ static struct fc_signed_credentials credentials_in(const char *path)
 
 static struct fc_label only_label(struct fc_signed_credentials all)
 {
-    struct fc_label label = {0}, next;
+    struct fc_label label = {}, next;
     unsigned count = 0;
     for (uint32_t i = 0; i < all.count; i++) {
         if (fc_label_read(&all.items[i], &arena, &next) == FC_OK) {
@@ -122,5 +122,5 @@ int main(void)
         cmocka_unit_test_teardown(no_digest_covers_what_a_presentation_adds, clear),
         cmocka_unit_test_teardown(a_proof_does_not_vouch_for_rewritten_terms, clear),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

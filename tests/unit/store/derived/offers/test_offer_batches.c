@@ -68,7 +68,7 @@ static void publish_with_provider(unsigned number, const struct fc_test_party *p
 static bool is_assembled(unsigned number)
 {
     char key[32];
-    struct fc_offer_extras extras = {0};
+    struct fc_offer_extras extras = {};
     (void)snprintf(key, sizeof key, "urn:offer:%u", number);
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
     assert_ok(fc_offer_extras_get(node.replica, &acme.id, &key_hash, &extras));
@@ -122,7 +122,7 @@ static void only_a_changed_identity_needs_a_batch(void **state)
     publish_with_provider(0, &acme);
     assert_true(needs_batch());
     assert_ok(fc_test_add(&node, &bolt.certificate_record));
-    assert_ok(fc_test_publish(&node, &bolt, &heartbeat, NULL));
+    assert_ok(fc_test_publish(&node, &bolt, &heartbeat, nullptr));
     assert_false(needs_batch());
     renew_with_url(first_url);
     assert_false(needs_batch());
@@ -151,7 +151,7 @@ static void publish_unresolved(unsigned first, unsigned count)
     struct {
         char key[32], text[TEXT_BYTES];
     } *offers = test_calloc(count, sizeof *offers);
-    struct fc_test_batch batch = {0};
+    struct fc_test_batch batch = {};
     for (unsigned i = 0; i < count; i++) {
         (void)snprintf(offers[i].key, sizeof offers[i].key, "urn:offer:%u", first + i);
         (void)snprintf(offers[i].text, sizeof offers[i].text,
@@ -161,7 +161,7 @@ static void publish_unresolved(unsigned first, unsigned count)
                        offers[i].key, offers[i].key, first + i);
         fc_test_batch_put(&batch, offers[i].key, offers[i].text);
     }
-    assert_ok(fc_test_publish(&node, &acme, &batch, NULL));
+    assert_ok(fc_test_publish(&node, &acme, &batch, nullptr));
     fc_test_batch_finish(&batch);
     test_free(offers);
 }
@@ -198,7 +198,7 @@ static void publish_provider(unsigned number, enum target target)
 static void run_batches(struct fc_offer_batch *batch)
 {
     do {
-        assert_ok(fc_offer_batch_compute(batch, node.replica, &fc_issuer_checks, NULL, NULL));
+        assert_ok(fc_offer_batch_compute(batch, node.replica, &fc_issuer_checks, nullptr, nullptr));
         assert_ok(fc_offer_batch_store(batch, node.replica));
     } while (batch->more);
 }
@@ -207,7 +207,7 @@ static void a_link_resolves_whichever_entry_comes_first(void **state)
 {
     (void)state;
     enum { MANY = 2500 }; /* three sections of watch lists */
-    struct fc_offer_batch batch = {0};
+    struct fc_offer_batch batch = {};
     for (enum target target = 0; target < TARGETS; target++)
         publish_provider(target, target);
     publish_unresolved(0, MANY);
@@ -228,7 +228,7 @@ static void a_link_resolves_whichever_entry_comes_first(void **state)
 static void filters_follow_new_watch_lists(void **state)
 {
     (void)state;
-    struct fc_offer_batch batch = {0};
+    struct fc_offer_batch batch = {};
     publish_unresolved(0, 10);
     run_batches(&batch);
     for (unsigned i = 10; i < 20; i++) {
@@ -248,8 +248,8 @@ static void filters_follow_new_watch_lists(void **state)
 
 static void compute_watch_list(struct fc_buf *out)
 {
-    struct fc_offer_batch batch = {0};
-    assert_ok(fc_offer_batch_compute(&batch, node.replica, &fc_issuer_checks, NULL, NULL));
+    struct fc_offer_batch batch = {};
+    assert_ok(fc_offer_batch_compute(&batch, node.replica, &fc_issuer_checks, nullptr, nullptr));
     assert_int_equal(batch.count, 1);
     fc_buf_append(out, batch.jobs[0].watched.data, batch.jobs[0].watched.len);
     fc_offer_batch_finish(&batch);
@@ -260,7 +260,7 @@ static void compute_watch_list(struct fc_buf *out)
 static void the_shortcut_watches_the_same_names_without_reading(void **state)
 {
     (void)state;
-    struct fc_buf parsed = {0}, shortcut = {0};
+    struct fc_buf parsed = {}, shortcut = {};
     publish_unresolved(0, 1);
     compute_watch_list(&parsed);
     merge_index();
@@ -286,5 +286,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(the_shortcut_watches_the_same_names_without_reading, set_up,
                                         tear_down),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

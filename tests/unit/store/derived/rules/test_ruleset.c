@@ -20,7 +20,7 @@ static struct fc_span text_of(const json_t *object, const char *name)
 static struct fc_ruleset_files vector_files(const json_t *vector)
 {
     const json_t *rows = json_object_get(vector, "files");
-    struct fc_ruleset_files files = {0};
+    struct fc_ruleset_files files = {};
     for (size_t i = json_array_size(rows); i-- > 0;) {
         const json_t *row = json_array_get(rows, i), *kinds = json_object_get(row, "kinds");
         struct fc_ruleset_file file = {
@@ -42,7 +42,7 @@ static struct fc_ruleset_files vector_files(const json_t *vector)
 /* Finishes the files. Returns NULL, with the fault, if they do not load. */
 static struct fc_ruleset *compile(struct fc_ruleset_files files, struct fc_error *fault)
 {
-    struct fc_buf data = {0};
+    struct fc_buf data = {};
     struct fc_ruleset *rules;
     assert_int_equal(fc_ruleset_encode(&files, &data), FC_OK);
     enum fc_err err = fc_ruleset_create(fc_buf_span(&data), &rules, fault);
@@ -75,7 +75,7 @@ static void the_encoding_is_frozen(void **state)
 {
     struct fc_ruleset_files files = vector_files(*state), decoded;
     struct fc_error fault;
-    struct fc_buf data = {0};
+    struct fc_buf data = {};
     assert_int_equal(fc_ruleset_encode(&files, &data), FC_OK);
     assert_hex(fc_buf_span(&data), text_of(*state, "data"));
     for (size_t len = 0; len < data.len; len++)
@@ -173,7 +173,7 @@ static void a_change_is_put_in_words(void **state)
 {
     struct fc_ruleset_files files = vector_files(*state);
     struct fc_error fault;
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     struct fc_ruleset *before = compile(vector_files(*state), &fault);
     files.items[0].name = fc_span_str("all.ttl");
     files.items[1].kinds = FC_RULESET_EVERY_KIND;
@@ -194,7 +194,7 @@ static void a_change_is_put_in_words(void **state)
 
 static int load(void **state)
 {
-    *state = json_load_file(FEDCAT_SOURCE_DIR "/tests/vectors/ruleset.json", 0, NULL);
+    *state = json_load_file(FEDCAT_SOURCE_DIR "/tests/vectors/ruleset.json", 0, nullptr);
     return *state ? 0 : -1;
 }
 

@@ -61,7 +61,7 @@ static void require(struct fc_test_case *test, struct fc_test_node *node, uint64
                                    .content = fc_span_str(shapes)};
     const struct fc_rule rule = {
         .kind = FC_RULE_SECTION, .serial = serial, .section = fc_span_str(FC_RULESET_SECTION)};
-    struct fc_buf data = {0}, manifest = {0}, reason = {0}, body = {0}, record = {0};
+    struct fc_buf data = {}, manifest = {}, reason = {}, body = {}, record = {};
     assert_ok(fc_ruleset_encode(&(struct fc_ruleset_files){&file, 1}, &data));
     assert_ok(fc_manifest_write(fc_buf_span(&data), &manifest));
     assert_ok(fc_rule_write(&rule, &reason));
@@ -102,9 +102,9 @@ static void expect_search(struct fc_test_node *node, const char *text, uint64_t 
                           uint64_t pending)
 {
     struct fc_query query;
-    struct fc_query_result *result = NULL;
+    struct fc_query_result *result = nullptr;
     fc_query_init(&query);
-    assert_ok(fc_query_parse(&query, fc_span_str(text), NULL));
+    assert_ok(fc_query_parse(&query, fc_span_str(text), nullptr));
     assert_ok(fc_query_run(node->replica, &query, &result));
     assert_int_equal(result->total, total);
     assert_int_equal(result->pending_verdicts, pending);
@@ -114,7 +114,7 @@ static void expect_search(struct fc_test_node *node, const char *text, uint64_t 
 static void expect_report(struct fc_test_case *test, const char *text)
 {
     const struct fc_verdict_scope scope = {.participant = test->acme.id, .rows = 5};
-    struct fc_buf report = {0};
+    struct fc_buf report = {};
     assert_ok(fc_verdict_report(test->a.replica, &scope, true, &report));
     if (!memmem(report.data, report.len, text, strlen(text)))
         fail_msg("no %s in %.*s", text, (int)report.len, (const char *)report.data);
@@ -131,7 +131,7 @@ static void judge_one(struct fc_test_node *node, struct fc_verdict_batch *batch)
 {
     struct fc_entry_validator assessor = {.replica = node->replica};
     assert_true(fc_verdict_mark(node->replica, &batch->mark));
-    assert_ok(fc_verdict_batch_validate(batch, &assessor, after_one, NULL, NULL));
+    assert_ok(fc_verdict_batch_validate(batch, &assessor, after_one, nullptr, nullptr));
     fc_entry_validator_finish(&assessor);
 }
 
@@ -155,7 +155,7 @@ static void nothing_is_written_without_rules(void **state)
 static void a_result_that_is_overtaken_is_not_shown(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_verdict_batch batch = {0};
+    struct fc_verdict_batch batch = {};
     require(test, &test->a, 1, "title");
     assert_ok(fc_verdict_catch_up(test->a.replica));
     fc_test_publish_one(&test->a, &test->acme, "urn:a", DATASET(TITLE));
@@ -183,8 +183,8 @@ static void work_resumes_with_the_newest_entry(void **state)
     enum { COUNT = FC_VERDICT_BATCH_ENTRIES + 10 };
     static char keys[COUNT][16];
     struct fc_test_case *test = *state;
-    struct fc_test_batch puts = {0};
-    struct fc_verdict_batch batch = {0};
+    struct fc_test_batch puts = {};
+    struct fc_verdict_batch batch = {};
     fc_version version;
     for (int i = 0; i < COUNT; i++) {
         snprintf(keys[i], sizeof keys[i], "urn:%d", i);
@@ -205,7 +205,7 @@ static void work_resumes_with_the_newest_entry(void **state)
     expect_report(test, "\"count\":2058,");
     assert_int_equal(fc_test_verify(&test->a, false), 0);
 
-    assert_ok(fc_replica_reindex(test->a.replica, NULL, NULL));
+    assert_ok(fc_replica_reindex(test->a.replica, nullptr, nullptr));
     expect_search(&test->a, "conforms:pending", COUNT + 1, COUNT + 1);
     assert_int_equal(settled(test, &test->a), FC_VERDICT_YES);
 }
@@ -213,8 +213,8 @@ static void work_resumes_with_the_newest_entry(void **state)
 static void a_changed_part_changes_the_verdict(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_verdict_batch batch = {0};
-    struct fc_test_batch deletion = {0};
+    struct fc_verdict_batch batch = {};
+    struct fc_test_batch deletion = {};
     fc_version version;
     require(test, &test->a, 1, "title");
     fc_test_publish_one(&test->a, &test->acme, "urn:a", WHOLE);
@@ -242,7 +242,7 @@ static void late_contents_and_full_syncs_are_judged(void **state)
     struct fc_test_case *test = *state;
     struct fc_hash key_hash = fc_key_hash(fc_span_str("urn:a"));
     struct fc_content content;
-    struct fc_buf hold = {0};
+    struct fc_buf hold = {};
     require(test, &test->b, 1, "title");
     fc_test_publish_one(&test->a, &test->acme, "urn:a", DATASET(""));
     assert_ok(fc_test_pass_delta(&test->a, &test->b, &test->acme.id, false));
@@ -292,5 +292,5 @@ int main(void)
         CASE(late_contents_and_full_syncs_are_judged),
         CASE(verify_finds_a_document_with_two_verdicts),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -47,7 +47,7 @@ static bool take(struct bench *bench, struct fc_preanalysis *early, uint32_t gen
 {
     const struct given *given = &bench->given[number];
     const struct fc_entry entry = entry_of(given, version);
-    struct fc_buf row = {0}, frame = {0};
+    struct fc_buf row = {}, frame = {};
     struct fc_team_terms terms;
     bool known;
     assert_int_equal(fc_entry_write(&entry, &row), FC_OK);
@@ -57,7 +57,7 @@ static bool take(struct bench *bench, struct fc_preanalysis *early, uint32_t gen
     if (known) {
         fc_block_keep(fc_span_str(given->text), &frame);
         assert_int_equal(fc_analyse_apart(bench->plain, generation, &entry, fc_buf_span(&frame),
-                                          (struct fc_span){0}),
+                                          (struct fc_span){}),
                          FC_OK);
         assert_int_equal(terms.generation, generation);
         assert_true(fc_span_eq(terms.terms, fc_buf_span(&bench->plain->terms)));
@@ -107,7 +107,7 @@ static void what_is_forgotten_is_not_known(void **state)
     assert_false(take(bench, early, 1, 0, 1));
     assert_true(take(bench, early, 2, 1, 2));
     fc_preanalysis_destroy(early); /* with the other */
-    fc_preanalysis_destroy(NULL);
+    fc_preanalysis_destroy(nullptr);
 }
 
 static int by_key_hash(const void *a, const void *b)

@@ -46,14 +46,14 @@ static void check(struct fc_span value, const struct fc_docs *model)
 static void patches_come_to_what_sets_do(void **state)
 {
     static uint32_t in[MOST], out[MOST];
-    unsigned forms[UINT8_MAX + 1] = {0};
+    unsigned forms[UINT8_MAX + 1] = {};
     uint64_t rng = 1;
     (void)state;
     for (unsigned round = 0; round < 300; round++) {
         struct fc_docs *model = fc_docs_create();
-        struct fc_buf value = {0};
+        struct fc_buf value = {};
         for (unsigned i = 0; i < 6; i++) {
-            struct fc_buf next = {0};
+            struct fc_buf next = {};
             size_t in_count = test_rng_below(&rng, 3) ? draw(&rng, in) : 0;
             size_t out_count = test_rng_below(&rng, 3) ? draw(&rng, out) : 0;
             assert_int_equal(
@@ -77,12 +77,12 @@ static void damage_is_not_patched(void **state)
 {
     static const uint8_t falls[] = {'A', 9, 0, 3, 0}, short_bits[] = {'B', 1, 2, 3};
     const uint32_t doc = BASE + 3;
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     (void)state;
-    assert_int_equal(fc_docs_patch(CHUNK, fc_span(falls, sizeof falls), &doc, 1, NULL, 0, &out),
+    assert_int_equal(fc_docs_patch(CHUNK, fc_span(falls, sizeof falls), &doc, 1, nullptr, 0, &out),
                      FC_E_CORRUPT);
     assert_int_equal(
-        fc_docs_patch(CHUNK, fc_span(short_bits, sizeof short_bits), NULL, 0, &doc, 1, &out),
+        fc_docs_patch(CHUNK, fc_span(short_bits, sizeof short_bits), nullptr, 0, &doc, 1, &out),
         FC_E_CORRUPT);
     fc_buf_finish(&out);
 }
@@ -101,7 +101,7 @@ static void sets_of_all_sizes_unite_and_subtract(void **state)
         for (uint32_t i = 0; i < threes; i++)
             fc_docs_add(other, 3 * i);
         struct fc_docs *only = fc_docs_copy(either);
-        struct fc_docs *all = fc_docs_or_of((struct fc_docs *[]){either, NULL, other}, 3);
+        struct fc_docs *all = fc_docs_or_of((struct fc_docs *[]){either, nullptr, other}, 3);
         uint64_t count = 0;
         fc_docs_or(either, other);
         fc_docs_minus(only, other);
@@ -134,12 +134,12 @@ static void values_of_all_forms_are_filtered_by_sets(void **state)
 {
     static struct fc_docs_bits bits[3];
     const struct fc_docs_bits *const sets[] = {&bits[0], &bits[1], &bits[2]};
-    unsigned forms[UINT8_MAX + 1] = {0};
+    unsigned forms[UINT8_MAX + 1] = {};
     uint64_t rng = 2;
     (void)state;
     for (unsigned round = 0; round < 1000; round++) {
         struct fc_docs *model = draw_set(&rng), *any = fc_docs_create(), *read = fc_docs_create();
-        struct fc_buf value = {0};
+        struct fc_buf value = {};
         for (size_t i = 0; i < round % 4; i++) {
             struct fc_docs *set = draw_set(&rng);
             fc_docs_open(set, CHUNK, &bits[i]);
@@ -169,5 +169,5 @@ int main(void)
         cmocka_unit_test(sets_of_all_sizes_unite_and_subtract),
         cmocka_unit_test(values_of_all_forms_are_filtered_by_sets),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -66,7 +66,7 @@ static enum fc_err publish(struct feed *feed, const char *word, bool mixed, enum
         else
             fc_test_batch_put(&batch, feed->keys[i], feed->contents[i]);
     }
-    enum fc_err err = fc_test_publish(&feed->node, &feed->acme, &batch, NULL);
+    enum fc_err err = fc_test_publish(&feed->node, &feed->acme, &batch, nullptr);
     fc_test_batch_finish(&batch);
     return err;
 }
@@ -74,7 +74,7 @@ static enum fc_err publish(struct feed *feed, const char *word, bool mixed, enum
 static uint64_t found(struct feed *feed, const char *word)
 {
     struct fc_query query;
-    struct fc_query_result *result = NULL;
+    struct fc_query_result *result = nullptr;
     fc_query_init(&query);
     assert_ok(fc_query_clause(&query, false));
     assert_ok(fc_query_term(&query, FC_QUERY_DESCRIPTION, FC_QUERY_EXACT, fc_span_str(word)));
@@ -262,7 +262,7 @@ static void postponed_entries_are_indexed_as_they_are_committed(void **state)
     change_one(feed, "urn:twice", "gneiss", FC_OK);
     change_one(feed, "urn:twice", "basalt", FC_OK);
     change_one(feed, "urn:deleted", "gneiss", FC_OK);
-    change_one(feed, "urn:deleted", NULL, FC_OK);
+    change_one(feed, "urn:deleted", nullptr, FC_OK);
     assert_int_equal(replica->index->next_doc, ENTRIES);
     assert_ok(fc_replica_commit(replica));
     assert_int_equal(found(feed, "granite"), ENTRIES - 1);
@@ -289,5 +289,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(postponed_entries_are_indexed_as_they_are_committed, set_up,
                                         tear_down),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -21,7 +21,7 @@ static int found(struct fc_replica *replica, const char *text)
     struct fc_query query;
     struct fc_query_result *result;
     fc_query_init(&query);
-    if (fc_query_parse(&query, fc_span_str(text), NULL) != FC_OK ||
+    if (fc_query_parse(&query, fc_span_str(text), nullptr) != FC_OK ||
         fc_query_run(replica, &query, &result) != FC_OK)
         return -1;
     int total = result->hit_count == result->total ? (int)result->total : -1;
@@ -96,7 +96,7 @@ static void *search_with_new_readers(void *arg)
         atomic_fetch_add_explicit(&all->failures, !right, memory_order_relaxed);
         atomic_fetch_add_explicit(&all->searches, 1, memory_order_relaxed);
     }
-    return NULL;
+    return nullptr;
 }
 
 /* A renewal ends by swapping the writer's two indexes, so a reader that opens must not look at
@@ -134,5 +134,5 @@ int main(void)
         FC_TEST_ON(searches_see_their_commit, "", 0),
         FC_TEST_ON(readers_open_while_the_index_is_renewed, "", 0),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -44,7 +44,7 @@ struct fixture {
 static int set_up(void **state)
 {
     struct fixture *f = *state = test_calloc(1, sizeof *f);
-    changed_language = NULL;
+    changed_language = nullptr;
     fc_test_federation_init(&f->fed, "gaia", 3);
     fc_test_party_init(&f->party, &f->fed, "acme");
     fc_test_node_init_index(&f->node, FC_TEST_MEMORY, &f->fed, "node");
@@ -85,7 +85,7 @@ static void another_stemmer_for_any_language(void **state)
         assert_int_equal(state_when_reopened(*state), FC_INDEX_STALE);
         assert_false(concepts_fit());
     }
-    changed_language = NULL;
+    changed_language = nullptr;
     assert_int_equal(state_when_reopened(*state), FC_INDEX_READY);
     assert_true(concepts_fit());
 }
@@ -95,7 +95,7 @@ static void another_version_of_unicode(void **state)
     struct fixture *f = *state;
     unicode_version = "15.1.0";
     assert_int_equal(state_when_reopened(f), FC_INDEX_STALE);
-    OK(fc_replica_reindex(f->node.replica, NULL, NULL));
+    OK(fc_replica_reindex(f->node.replica, nullptr, nullptr));
     assert_int_equal(state_when_reopened(f), FC_INDEX_READY);
 }
 
@@ -113,12 +113,12 @@ static enum fc_err get_info(struct fixture *f, struct fc_buf *row)
 static void changes_made_under_another_version(void **state)
 {
     struct fixture *f = *state;
-    struct fc_buf before = {0};
+    struct fc_buf before = {};
     OK(get_info(f, &before));
     changed_language = "nl";
     assert_int_equal(state_when_reopened(f), FC_INDEX_STALE);
     fc_test_publish_one(&f->node, &f->party, "urn:second", "{\"name\": \"bomen\"}");
-    changed_language = NULL;
+    changed_language = nullptr;
     assert_int_equal(state_when_reopened(f), FC_INDEX_STALE);
 
     /* Releases 0.1 and 0.2 leave the row of another version as it was. */
@@ -136,5 +136,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(another_version_of_unicode, set_up, tear_down),
         cmocka_unit_test_setup_teardown(changes_made_under_another_version, set_up, tear_down),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -9,13 +9,13 @@ enum { ENTRIES = 200 }; /* in each of two feeds: only together are they indexed 
 static void publish(struct fc_test_node *node, const struct fc_test_party *party, const char *word)
 {
     static char texts[ENTRIES][2][64];
-    struct fc_test_batch batch = {0};
+    struct fc_test_batch batch = {};
     for (unsigned i = 0; i < ENTRIES; i++) {
         (void)snprintf(texts[i][0], sizeof texts[i][0], "urn:offer:%u", i);
         (void)snprintf(texts[i][1], sizeof texts[i][1], "{\"name\":\"%s %u\"}", word, i);
         fc_test_batch_put(&batch, texts[i][0], texts[i][1]);
     }
-    assert_ok(fc_test_publish(node, party, &batch, NULL));
+    assert_ok(fc_test_publish(node, party, &batch, nullptr));
     fc_test_batch_finish(&batch);
 }
 
@@ -23,7 +23,7 @@ static uint64_t hits(struct fc_test_node *node, const char *word)
 {
     static struct fc_query query;
     struct fc_query_fault fault;
-    struct fc_query_result *result = NULL;
+    struct fc_query_result *result = nullptr;
     fc_query_init(&query);
     assert_ok(fc_query_parse(&query, fc_span_str(word), &fault));
     assert_ok(fc_query_run(node->replica, &query, &result));
@@ -35,8 +35,8 @@ static uint64_t hits(struct fc_test_node *node, const char *word)
 static void receive(struct fc_test_node *from, struct fc_load *load, const struct fc_hash *feed,
                     size_t bytes)
 {
-    struct fc_buf items = {0}, frames = {0};
-    struct fc_resume at = {0};
+    struct fc_buf items = {}, frames = {};
+    struct fc_resume at = {};
     bool done;
     assert_ok(fc_replica_read_changes(from->replica, feed, fc_version_make(1, 1), &at, bytes,
                                       &items, &frames, &done));
@@ -105,5 +105,5 @@ int main(void)
         FC_TEST_ON(test_one_wrong_root_leaves_both_to_be_finished_alone, " (memory)", 0),
         FC_TEST_ON(test_one_wrong_root_leaves_both_to_be_finished_alone, " (lmdb)", 1),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -93,7 +93,7 @@ static void publish(struct bench *bench, const struct fc_test_batch *batch)
         same.op_count = batch->op_count;
         same.contents = batch->contents;
         same.content_count = batch->content_count;
-        assert_int_equal(fc_test_publish(nodes[i], &bench->acme, &same, NULL), FC_OK);
+        assert_int_equal(fc_test_publish(nodes[i], &bench->acme, &same, nullptr), FC_OK);
         free(same.ops);
     }
     struct fc_hash helped = fc_test_fingerprint(&bench->helped);
@@ -106,7 +106,7 @@ static void publish(struct bench *bench, const struct fc_test_batch *batch)
 static void what_is_published_is_the_same(void **state)
 {
     struct bench *bench = *state;
-    struct fc_test_batch batch = {0};
+    struct fc_test_batch batch = {};
     uint64_t seed = 1;
     pair_up(bench, FC_TEST_LMDB);
     for (unsigned i = 0; i < ENTRIES; i++) {
@@ -199,7 +199,7 @@ static void what_peers_push_is_the_same(void **state)
         write_content(bench, i, &seed);
         fc_test_batch_put(&batch, bench->keys[i], bench->contents[i]);
     }
-    assert_int_equal(fc_test_publish(&from, &bench->acme, &batch, NULL), FC_OK);
+    assert_int_equal(fc_test_publish(&from, &bench->acme, &batch, nullptr), FC_OK);
     struct parcel *parcel = wrap(bench, &from);
     for (size_t i = 0; i < 2; i++) {
         struct fc_replica *replica = nodes[i]->replica;
@@ -242,7 +242,7 @@ static void what_is_loaded_is_the_same(void **state)
             write_content(bench, i, &seed);
             fc_test_batch_put(&batch, bench->keys[i], bench->contents[i]);
         }
-        assert_int_equal(fc_test_publish(&from, &bench->acme, &batch, NULL), FC_OK);
+        assert_int_equal(fc_test_publish(&from, &bench->acme, &batch, nullptr), FC_OK);
         for (size_t i = 0; i < 2; i++)
             assert_int_equal(fc_test_catch_up(&from, nodes[i], &bench->acme.id,
                                               step == 1 ? FC_LOAD_WHOLE : FC_LOAD_CHANGES,
@@ -271,7 +271,7 @@ static void what_is_not_wanted_any_more_is_not_opened(void **state)
 {
     static const uint8_t zeros[FC_CONTENT_BYTES_MAX];
     struct bench *bench = *state;
-    struct fc_buf items = {0}, frames = {0};
+    struct fc_buf items = {}, frames = {};
     struct fc_codec *codec;
     struct fc_load *load;
     pair_up(bench, FC_TEST_MEMORY);
@@ -316,7 +316,7 @@ static void what_is_refused_leaves_nothing(void **state)
         fc_test_batch_put(&batch, bench->keys[i], bench->contents[i]);
     }
     batch.sign_err = FC_E_COUNTER;
-    assert_int_equal(fc_test_publish(&bench->helped, &bench->acme, &batch, NULL), FC_E_COUNTER);
+    assert_int_equal(fc_test_publish(&bench->helped, &bench->acme, &batch, nullptr), FC_E_COUNTER);
     struct fc_hash after = fc_test_fingerprint(&bench->helped);
     assert_memory_equal(before.b, after.b, sizeof before.b);
     fc_test_batch_finish(&batch);

@@ -64,7 +64,7 @@ static void texts_tell_their_language(void **state)
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct fc_language_guess guess = {0};
+        struct fc_language_guess guess = {};
         fc_language_guess_add(&guess, fc_span_str(cases[i].text));
         assert_string_equal(fc_stem_language_code(fc_language_guess_end(&guess)),
                             cases[i].language);
@@ -116,7 +116,7 @@ static void what_may_be_is_never_denied(void **state)
     for (uint16_t i = 0; i < fc_concept_count(); i++) {
         struct fc_concept_word found;
         for (uint32_t k = 0; fc_concept_word(i, k, &found); k++) {
-            struct fc_concept_phrase phrase = {0};
+            struct fc_concept_phrase phrase = {};
             struct fc_word_reader reader = fc_word_reader(found.text);
             struct fc_word word;
             while (fc_word_next(&reader, &word)) {
@@ -150,5 +150,5 @@ int main(void)
         cmocka_unit_test(what_may_be_is_never_denied),
         cmocka_unit_test(beginnings_are_known_as_words_are),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -26,7 +26,7 @@ static enum fc_err get(struct fc_txn *txn, enum fc_table table, const char *key)
 
 static void cursors_stay_within(struct fc_txn *txn)
 {
-    struct fc_kv_cursor *cursor = NULL;
+    struct fc_kv_cursor *cursor = nullptr;
     struct fc_span key, value;
     assert_ok(fc_kv_cursor_open(txn, FC_TABLE_INDEX, &cursor));
     assert_ok(fc_kv_next(cursor, &key, &value));
@@ -35,7 +35,7 @@ static void cursors_stay_within(struct fc_txn *txn)
     assert_true(fc_span_eq(key, fc_span_str("y")));
     assert_int_equal(fc_kv_next(cursor, &key, &value), FC_E_MISSING);
     assert_int_equal(fc_kv_seek(cursor, fc_span_str("z"), &key, &value), FC_E_MISSING);
-    assert_ok(fc_kv_seek_before(cursor, (struct fc_span){0}, &key, &value));
+    assert_ok(fc_kv_seek_before(cursor, (struct fc_span){}, &key, &value));
     assert_true(fc_span_eq(key, fc_span_str("y")));
     assert_int_equal(fc_kv_seek_before(cursor, fc_span_str("b"), &key, &value), FC_E_MISSING);
     assert_ok(fc_kv_next(cursor, &key, &value));
@@ -45,8 +45,8 @@ static void cursors_stay_within(struct fc_txn *txn)
 
 static void a_side_is_a_table_by_itself(void **state)
 {
-    struct fc_kv *kv = NULL;
-    struct fc_txn *whole = NULL;
+    struct fc_kv *kv = nullptr;
+    struct fc_txn *whole = nullptr;
     struct fc_kv_prefix_view side;
     uint8_t longest[FC_KV_KEY_BYTES_MAX];
     (void)state;
@@ -76,5 +76,5 @@ static void a_side_is_a_table_by_itself(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(a_side_is_a_table_by_itself)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -61,9 +61,9 @@ static void test_which_rows(void **state)
     assert_string_equal(met(fc_kv_scan(txn, FC_TABLE_META, fc_span_str("b"))), "b b1 b2 b22 b3 ");
     assert_string_equal(met(fc_kv_scan(txn, FC_TABLE_META, fc_span_str("b2"))), "b2 b22 ");
     assert_string_equal(met(fc_kv_scan(txn, FC_TABLE_META, fc_span_str("d"))), "");
-    assert_string_equal(met(fc_kv_scan(txn, FC_TABLE_META, fc_span(NULL, 0))),
+    assert_string_equal(met(fc_kv_scan(txn, FC_TABLE_META, fc_span(nullptr, 0))),
                         "a b b1 b2 b22 b3 c1 ");
-    assert_string_equal(met(fc_kv_scan(txn, FC_TABLE_LOCAL, fc_span(NULL, 0))), "");
+    assert_string_equal(met(fc_kv_scan(txn, FC_TABLE_LOCAL, fc_span(nullptr, 0))), "");
     /* as long as the first, and no further than those are */
     assert_string_equal(met(fc_kv_scan_from(txn, FC_TABLE_META, fc_span_str("b0"), 1)), "b1 b2 ");
     assert_string_equal(met(fc_kv_scan_from(txn, FC_TABLE_META, fc_span_str("b3"), 1)), "b3 ");
@@ -81,7 +81,7 @@ static void test_rows_are_deleted_on_the_way(void **state)
         if (scan.key.len == 2)
             fc_kv_scan_del(&scan);
     OK(fc_kv_scan_end(&scan));
-    assert_string_equal(met(fc_kv_scan(txn, FC_TABLE_META, fc_span(NULL, 0))), "a b b22 c1 ");
+    assert_string_equal(met(fc_kv_scan(txn, FC_TABLE_META, fc_span(nullptr, 0))), "a b b22 c1 ");
 }
 
 static void test_an_error_ends_it(void **state)
@@ -93,7 +93,7 @@ static void test_an_error_ends_it(void **state)
         scan.err = ++count == 2 ? FC_E_MISSING : FC_OK; /* of the loop: not the end of the rows */
     assert_int_equal(count, 2);
     assert_int_equal(fc_kv_scan_end(&scan), FC_E_MISSING);
-    uint8_t long_key[FC_KV_KEY_BYTES_MAX + 1] = {0};
+    uint8_t long_key[FC_KV_KEY_BYTES_MAX + 1] = {};
     scan = fc_kv_scan(txn, FC_TABLE_META, fc_span(long_key, sizeof long_key));
     assert_false(fc_kv_scan_next(&scan));
     assert_int_equal(fc_kv_scan_end(&scan), FC_E_ARG);
@@ -106,5 +106,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_rows_are_deleted_on_the_way, setup, teardown),
         cmocka_unit_test_setup_teardown(test_an_error_ends_it, setup, teardown),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -42,7 +42,7 @@ static enum fc_err open_store(const char *dir, uint32_t direct_commits, struct f
 static enum fc_err commit(struct fc_kv *kv, uint64_t number, size_t extra_bytes)
 {
     static const uint8_t value[1024];
-    struct fc_txn *txn = NULL;
+    struct fc_txn *txn = nullptr;
     enum fc_err err = fc_kv_begin(kv, true, &txn);
     if (!err)
         err = numbered_write(txn, number);
@@ -265,7 +265,7 @@ static void a_missing_part_is_damage(void **state)
         {{{2, 0}, {3, 1}, {3, 3}}, 1, 0},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct fc_buf file = {0};
+        struct fc_buf file = {};
         struct fc_journal_left left;
         for (size_t j = 0; j < 4 && cases[i].parts[j][0] > 0; j++)
             fc_journal_part_write(cases[i].parts[j][0], cases[i].parts[j][1],
@@ -284,7 +284,7 @@ static void a_part_is_a_record_for_older_programs(void **state)
 {
     (void)state;
     enum { PLACE_AT = 8, HASH_AT = 16, HASHED_AT = 48, HASHED_BYTES = 16 + FC_JOURNAL_HEAD_BYTES };
-    struct fc_buf file = {0};
+    struct fc_buf file = {};
     fc_journal_part_write(2, 1, &(struct fc_journal_state){.number = 1}, fc_span_str("x"), &file);
     struct fc_hash sum = fc_hash2("fedcat.journal.1", fc_span(file.data + HASHED_AT, HASHED_BYTES),
                                   fc_span_str("x"));
@@ -355,7 +355,7 @@ struct watch {
 static void *read_on(void *arg)
 {
     struct watch *watch = arg;
-    struct kv_model model = {0};
+    struct kv_model model = {};
     for (uint64_t seen = 0, last = 0; !watch->ends && !watch->wrong;) {
         struct fc_txn *txn;
         uint64_t least = watch->acknowledged;
@@ -370,7 +370,7 @@ static void *read_on(void *arg)
         fc_kv_reader_end(watch->reader);
     }
     kv_model_finish(&model);
-    return NULL;
+    return nullptr;
 }
 
 /* The later commits fill several batches without being flushed. */
@@ -384,13 +384,13 @@ static void readers_see_each_commit_at_once(void **state)
     char *dir = tempdir_create();
     OK(open_store(dir, 0, &kv));
     OK(fc_kv_reader_open(kv, &watch.reader));
-    assert_int_equal(pthread_create(&thread, NULL, read_on, &watch), 0);
+    assert_int_equal(pthread_create(&thread, nullptr, read_on, &watch), 0);
     for (uint64_t number = 1; number <= ALL; number++) {
         OK(number < FLUSHED ? run_txn(kv, number) : commit(kv, number, EXTRA_BYTES));
         watch.acknowledged = number;
     }
     watch.ends = true;
-    pthread_join(thread, NULL);
+    pthread_join(thread, nullptr);
     assert_false(watch.wrong);
     fc_kv_reader_close(watch.reader);
     fc_kv_close(kv);
@@ -410,5 +410,5 @@ int main(void)
         cmocka_unit_test(a_value_outlives_a_flush_in_its_transaction),
         cmocka_unit_test(readers_see_each_commit_at_once),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -143,7 +143,7 @@ static void expect_contents(const char *store, uint64_t transactions)
 {
     struct fc_kv *kv;
     uint64_t last = 0;
-    OK(open_store(store, NULL, &kv));
+    OK(open_store(store, nullptr, &kv));
     OK(fc_kv_check(kv));
     assert_true(numbered_holds(kv, &last));
     assert_int_equal(last, transactions);
@@ -226,7 +226,7 @@ static void without_a_good_commit_nothing_is_changed(void **state)
 {
     struct crash *crash = *state;
     struct fc_lmdb_damage damage = {.repair = true};
-    struct fc_buf before = {0}, after = {0};
+    struct fc_buf before = {}, after = {};
     struct fc_kv *kv;
     write_newest_head_alone(crash);
     write_file(crash->journal, fc_span("", 0));

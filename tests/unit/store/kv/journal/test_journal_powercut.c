@@ -52,7 +52,7 @@ static enum fc_err write_much(struct fc_txn *txn)
  * pages of those before reach the disk. */
 static enum fc_err run_txn(struct fc_kv *kv, uint64_t number, bool pauses)
 {
-    struct fc_txn *txn = NULL;
+    struct fc_txn *txn = nullptr;
     if (pauses && number % PAUSE_EVERY == 0)
         usleep(PAUSE_US);
     enum fc_err err = number == GROWS ? fc_kv_reserve(kv, 8 << 20) : FC_OK;
@@ -406,5 +406,5 @@ int main(void)
         cmocka_unit_test(a_full_disk_is_left_without_one),
         cmocka_unit_test(a_link_in_its_place_is_not_followed),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

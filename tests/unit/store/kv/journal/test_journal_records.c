@@ -34,7 +34,7 @@ static void changes_of_any_length_come_back(void **state)
 {
     (void)state;
     for (size_t len = 0; len <= sizeof text; len += len % 4080 > 3880 ? 1 : 97) {
-        struct fc_buf file = {0};
+        struct fc_buf file = {};
         struct fc_journal_left left;
         add(&file, 8, 7, fc_span(text, len));
         assert_int_equal(file.len % FC_JOURNAL_BLOCK_BYTES, 0);
@@ -49,7 +49,7 @@ static void changes_of_any_length_come_back(void **state)
 static void the_latest_counts_wherever_it_lies(void **state)
 {
     (void)state;
-    struct fc_buf file = {0};
+    struct fc_buf file = {};
     add(&file, 12, 9, fc_span(text, 10));
     add(&file, 4, 3, fc_span(text, 10));
     add(&file, 10, 8, fc_span(text, 5000));
@@ -62,7 +62,7 @@ static void the_latest_counts_wherever_it_lies(void **state)
 static void a_torn_one_is_none(void **state)
 {
     (void)state;
-    struct fc_buf file = {0};
+    struct fc_buf file = {};
     add(&file, 6, 5, fc_span(text, 10));
     add(&file, 7, 5, fc_span(text, 7900));
     for (size_t at = FC_JOURNAL_BLOCK_BYTES + 100; at < file.len; at += 512) {
@@ -79,10 +79,10 @@ static void a_torn_one_is_none(void **state)
 static void content_cannot_pass_for_a_record(void **state)
 {
     (void)state;
-    struct fc_buf forged = {0};
+    struct fc_buf forged = {};
     add(&forged, 99, 98, fc_span(text, 10));
     for (size_t before = 3800; before < FC_JOURNAL_BLOCK_BYTES; before++) {
-        struct fc_buf changes = {0}, file = {0};
+        struct fc_buf changes = {}, file = {};
         fc_buf_append(&changes, text, before);
         fc_buf_append(&changes, forged.data, forged.len);
         add(&file, 2, 1, fc_buf_span(&changes));
@@ -96,7 +96,7 @@ static void content_cannot_pass_for_a_record(void **state)
 static void changes_are_taken_whole_or_not_at_all(void **state)
 {
     (void)state;
-    struct fc_buf changes = {0};
+    struct fc_buf changes = {};
     struct fc_journal_change put = {3, false, fc_span_str("key"), fc_span(text, 300)}, got;
     struct fc_journal_change del = {.table = 5, .deletes = true, .key = fc_span_str("k")};
     fc_journal_change_add(&changes, &put);
@@ -126,5 +126,5 @@ int main(void)
     };
     for (size_t i = 0; i < sizeof text; i++)
         text[i] = (uint8_t)(i * 7 + i / 251);
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

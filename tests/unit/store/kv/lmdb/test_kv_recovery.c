@@ -63,7 +63,7 @@ static enum fc_err reopen(struct store *store, bool journal)
 static enum fc_err commit(struct fc_kv *kv, uint64_t number, uint8_t key)
 {
     static const uint8_t value[ROW_BYTES];
-    struct fc_txn *txn = NULL;
+    struct fc_txn *txn = nullptr;
     enum fc_err err = fc_kv_begin(kv, true, &txn);
     if (!err)
         err = numbered_write(txn, number);
@@ -94,7 +94,7 @@ static uint64_t commit_number(struct fc_kv *kv)
 
 static off_t file_bytes(const struct store *store)
 {
-    struct stat file = {0};
+    struct stat file = {};
     return stat(store->data, &file) == 0 ? file.st_size : -1;
 }
 
@@ -121,7 +121,7 @@ static int open_on_a_full_disk(void *context)
 {
     struct store *store = context;
     char *path = tempdir_path(store->dir, "backup");
-    struct fc_kv *backup = NULL;
+    struct fc_kv *backup = nullptr;
     limit_files((rlim_t)file_bytes(store));
     for (int journal = 0; journal < 2; journal++) { /* as a command opens it, and as a node */
         CHILD_CHECK(reopen(store, journal) == FC_OK && holds(store->kv, COMMITS));
@@ -158,7 +158,7 @@ static pid_t start_reader(struct store *store)
     char byte = 0;
     OK(reopen(store, false));
     fc_kv_close(store->kv);
-    store->kv = NULL;
+    store->kv = nullptr;
     assert_int_equal(pipe(ready), 0);
     pid_t reader = fork();
     if (reader == 0) {
@@ -166,7 +166,7 @@ static pid_t start_reader(struct store *store)
         MDB_txn *txn;
         CHILD_CHECK(mdb_env_create(&env) == 0);
         CHILD_CHECK(mdb_env_open(env, store->data, MDB_NOSUBDIR | MDB_RDONLY, 0) == 0);
-        CHILD_CHECK(mdb_txn_begin(env, NULL, MDB_RDONLY, &txn) == 0);
+        CHILD_CHECK(mdb_txn_begin(env, nullptr, MDB_RDONLY, &txn) == 0);
         CHILD_CHECK(write(ready[1], &byte, 1) == 1);
         sleep(60);
         _exit(CHILD_FAILED);
@@ -180,7 +180,7 @@ static pid_t start_reader(struct store *store)
 static void stop_reader(pid_t reader)
 {
     assert_int_equal(kill(reader, SIGKILL), 0);
-    assert_int_equal(waitpid(reader, NULL, 0), reader);
+    assert_int_equal(waitpid(reader, nullptr, 0), reader);
 }
 
 static void recovery_waits_for_another_reader(void **state)
@@ -216,5 +216,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(recovery_waits_for_another_reader, setup, teardown),
         cmocka_unit_test_setup_teardown(a_dead_reader_pins_no_pages, setup, teardown),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -125,7 +125,7 @@ static void a_small_store_makes_no_key(void **state)
     struct fc_txn *txn;
     struct fc_kv *kv = open_store(*state, 0);
     OK(fc_kv_begin(kv, true, &txn));
-    fc_kv_prefetch(txn, FC_TABLE_INDEX, &(struct fc_kv_keys){WANTED, NULL, never});
+    fc_kv_prefetch(txn, FC_TABLE_INDEX, &(struct fc_kv_keys){WANTED, nullptr, never});
     fc_kv_abort(txn);
     fc_kv_close(kv);
 }
@@ -138,7 +138,8 @@ static void damage_leads_nowhere_outside(void **state)
     const uint64_t first = 0;
     uint64_t rng = 1;
     size_t page_bytes = (size_t)sysconf(_SC_PAGESIZE), bytes = (PAGES + 1) * page_bytes;
-    uint8_t *data = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    uint8_t *data =
+        mmap(nullptr, bytes, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
     assert_int_equal(mprotect(data + PAGES * page_bytes, page_bytes, PROT_NONE), 0);
     const struct fc_lmdb_map map = {data, (uint32_t)page_bytes, PAGES};
     for (unsigned round = 0; round < ROUNDS; round++) {

@@ -107,5 +107,5 @@ int main(void)
         cmocka_unit_test(each_part_has_its_own_box),
         cmocka_unit_test(truncated_geometries_give_degrees_or_nothing),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -56,7 +56,7 @@ static void creative_commons_licences(void **state)
         "CC-PDM-1.0|" CC "publicdomain/mark/1.0/deed.nl",
         "-||Attribution|Creative Commons|not CC BY|CC BY or CC0|CC BY 3.0 4.0|CC0 non-commercial"
         "|CC BY solo uso interno|https://example.org/licenses/by/4.0/|notspecified|4.0",
-        NULL};
+        nullptr};
     (void)state;
     expect(FC_CODES_LICENSE, rows);
 }
@@ -79,7 +79,7 @@ static void other_licences(void **state)
         "Apache-2.0|Apache License, Version 2.0|https://www.apache.org/licenses/LICENSE-2.0",
         "GPL-3.0|GPL-3.0-or-later|GPLv3|https://www.gnu.org/licenses/gpl-3.0.en.html",
         "MIT|https://opensource.org/licenses/MIT|The MIT License",
-        NULL};
+        nullptr};
     (void)state;
     expect(FC_CODES_LICENSE, rows);
     const struct fc_code *code = fc_code_find(FC_CODES_LICENSE, fc_span_str("cc-by-sa-3.0"));
@@ -103,7 +103,7 @@ static void formats(void **state)
         "SHP|ESRI Shapefile",
         "PNG|image/png",
         "-|CSV, JSON|CSV; JSON|file|https://example.org/csv",
-        NULL};
+        nullptr};
     (void)state;
     expect(FC_CODES_FORMAT, rows);
 }
@@ -118,7 +118,7 @@ static void languages(void **state)
         "sw|Swahili",
         "hsb|" EU "language/HSB",
         "-|und|no-language|xx|de, en|de-DE, en-GB",
-        NULL};
+        nullptr};
     (void)state;
     expect(FC_CODES_LANGUAGE, rows);
 }
@@ -130,28 +130,28 @@ static void other_lists(void **state)
            (const char *const[]){"ANNUAL|R/P1Y|jährlich|http://purl.org/cld/freq/annual"
                                  "|http://purl.org/linked-data/sdmx/2009/code#freq-A",
                                  "ANNUAL_2|" EU "frequency/ANNUAL_2|biannually", "MONTHLY|P1M",
-                                 "1MIN|PT1M", "AS_NEEDED|asNeeded", "-|P17D|not daily", NULL});
+                                 "1MIN|PT1M", "AS_NEEDED|asNeeded", "-|P17D|not daily", nullptr});
     expect(FC_CODES_ACCESS,
            (const char *const[]){"PUBLIC|info:eu-repo/semantics/openAccess|Open Access"
                                  "|http://purl.org/coar/access_right/c_abf2",
                                  "RESTRICTED|info:eu-repo/semantics/embargoedAccess",
                                  "NON_PUBLIC|" EU "access-right/NON_PUBLIC|non-public",
-                                 "-|not open|public domain", NULL});
+                                 "-|not open|public domain", nullptr});
     expect(FC_CODES_LEGISLATION,
            (const char *const[]){
                "2023/138|http://data.europa.eu/eli/reg_impl/2023/138/oj|Regulation (EU) 2023/138"
                "|https://eur-lex.europa.eu/legal-content/EN/TXT/?uri=CELEX:32023R0138",
-               "-|http://data.europa.eu/eli/reg/2023/1380/oj", NULL});
+               "-|http://data.europa.eu/eli/reg/2023/1380/oj", nullptr});
     expect(FC_CODES_HVD_CATEGORY,
            (const char *const[]){"mobility|http://data.europa.eu/bna/c_b79e35eb|Mobility",
-                                 "addresses|http://data.europa.eu/bna/c_c3de25e4", NULL});
+                                 "addresses|http://data.europa.eu/bna/c_c3de25e4", nullptr});
 }
 
 /* Every concept of an authority table has a code, and its family is a code too. */
 static void expect_table(enum fc_code_list list, const char *file, const char *base)
 {
     FILE *in = fopen(data_path("vocabularies/%s", file), "r");
-    char *line = NULL;
+    char *line = nullptr;
     size_t capacity = 0, count = 0;
     assert_non_null(in);
     while (getline(&line, &capacity, in) > 0) {
@@ -189,7 +189,7 @@ static void long_and_invalid_texts_have_no_code(void **state)
     for (int byte = 0; byte < 256; byte++) {
         memset(text, byte, sizeof text);
         assert_null(fc_code_find(FC_CODES_LICENSE, fc_span(text, sizeof text)));
-        struct fc_license_mentions found = {0};
+        struct fc_license_mentions found = {};
         fc_license_mentions_add(fc_span(text, sizeof text), &found);
         assert_int_equal(found.count, 0);
     }
@@ -228,7 +228,7 @@ static void licences_in_sentences(void **state)
     };
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        struct fc_license_mentions found = {0};
+        struct fc_license_mentions found = {};
         char codes[256] = "";
         size_t len = 0;
         fc_license_mentions_add(fc_span_str(rows[i][0]), &found);
@@ -254,5 +254,5 @@ int main(void)
         cmocka_unit_test(the_eu_tables_are_covered),
         cmocka_unit_test(long_and_invalid_texts_have_no_code),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

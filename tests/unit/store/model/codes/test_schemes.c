@@ -84,5 +84,5 @@ int main(void)
         cmocka_unit_test(a_name_gives_a_claim_and_never_a_wider_query),
         cmocka_unit_test(a_level_matches_only_itself_and_its_family),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

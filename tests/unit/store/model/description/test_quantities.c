@@ -103,5 +103,5 @@ int main(void)
         cmocka_unit_test(sizes_need_a_unit_of_bytes),
         cmocka_unit_test(malformed_language_subtags_are_dropped),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

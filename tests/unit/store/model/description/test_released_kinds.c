@@ -12,8 +12,8 @@
 static void check_kinds(const char *text, const char *for_rules, const char *shown)
 {
     struct fc_document document;
-    struct fc_description about = {0};
-    assert_int_equal(fc_document_read(fc_span_str(text), &document, NULL), FC_OK);
+    struct fc_description about = {};
+    assert_int_equal(fc_document_read(fc_span_str(text), &document, nullptr), FC_OK);
     assert_string_equal(document.kind, shown);
     struct fc_describer d = {
         .arena = &document.arena, .statements = &document.statements, .result = &about};
@@ -43,5 +43,5 @@ static void later_kinds_do_not_reach_the_rules(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(later_kinds_do_not_reach_the_rules)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

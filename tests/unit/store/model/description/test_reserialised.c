@@ -66,7 +66,7 @@ static const struct triple dcat[] = {
     {SET "/api", "a", "dcat:DataService"},
     {SET "/api", "dct:title", "River API", "en"},
     {SET "/api", "dcat:endpointURL", SET "/api/v1"},
-    {NULL},
+    {nullptr},
 };
 static const struct triple schema_org[] = {
     {SET, "a", "schema:Dataset"},
@@ -87,7 +87,7 @@ static const struct triple schema_org[] = {
     {"_:file", "a", "schema:DataDownload"},
     {"_:file", "schema:contentUrl", SET ".csv"},
     {"_:file", "schema:encodingFormat", "text/csv", ""},
-    {NULL},
+    {nullptr},
 };
 static const struct triple gaia_x[] = {
     {SERVICE, "a", "gx:ServiceOffering"},
@@ -102,7 +102,7 @@ static const struct triple gaia_x[] = {
     {CITY, "gx:legalAddress", "_:address"},
     {"_:address", "gx:countryCode", "FR", ""},
     {"_:terms", "gx:url", SERVICE "/terms", ""},
-    {NULL},
+    {nullptr},
 };
 
 static const char *const namespaces[][2] = {
@@ -270,7 +270,7 @@ static void put_node(struct writer *w, struct fc_buf *out, const char *id, bool 
 static void write_randomly(const struct triple *triples, uint64_t seed, struct fc_buf *out)
 {
     struct writer w = {.rng = seed};
-    struct fc_buf nodes[TRIPLES] = {0};
+    struct fc_buf nodes[TRIPLES] = {};
     size_t count = 0;
     for (; triples[w.count].subject; w.count++) {
         const size_t other = test_rng_below(&w.rng, (uint32_t)w.count + 1);
@@ -306,12 +306,12 @@ static void convert(struct fc_buf *text, enum fc_rdf_syntax from)
 {
     struct fc_rdf *rdf;
     struct fc_error fault;
-    struct fc_rdf_turtle *turtle = NULL;
+    struct fc_rdf_turtle *turtle = nullptr;
     char *written;
     size_t len;
     FILE *out = open_memstream(&written, &len);
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
-    assert_int_equal(fc_rdf_read(rdf, from, fc_buf_span(text), NULL, NULL, &fault), FC_OK);
+    assert_int_equal(fc_rdf_read(rdf, from, fc_buf_span(text), nullptr, nullptr, &fault), FC_OK);
     fc_rdf_sort(rdf);
     if (from == FC_RDF_TURTLE) {
         assert_int_equal(fc_rdf_json_print(rdf, out), FC_OK);
@@ -353,13 +353,14 @@ static void add_texts(struct lines *lines, const char *name, struct fc_desc_text
 static void add_strings(struct lines *lines, const char *name, struct fc_desc_strings strings)
 {
     for (uint32_t i = 0; i < strings.count; i++)
-        add(lines, name, strings.items[i], NULL);
+        add(lines, name, strings.items[i], nullptr);
 }
 
 static void add_values(struct lines *lines, const char *name, struct fc_desc_values values)
 {
     for (uint32_t i = 0; i < values.count; i++)
-        add(lines, name, fc_desc_value_name(&values.items[i], NULL, NULL), values.items[i].iri);
+        add(lines, name, fc_desc_value_name(&values.items[i], nullptr, nullptr),
+            values.items[i].iri);
 }
 
 static void add_agents(struct lines *lines, const char *name, struct fc_desc_agents agents)
@@ -367,16 +368,16 @@ static void add_agents(struct lines *lines, const char *name, struct fc_desc_age
     for (uint32_t i = 0; i < agents.count; i++) {
         add_texts(lines, name, agents.items[i].names);
         add(lines, name, agents.items[i].iri, agents.items[i].country);
-        add(lines, name, agents.items[i].email, NULL);
+        add(lines, name, agents.items[i].email, nullptr);
     }
 }
 
 static void add_description(struct lines *lines, const struct fc_description *about)
 {
     lines->of = "entry";
-    add(lines, "kind", about->kind, about->node ? about->node->id : NULL);
-    add(lines, "language", about->language, NULL);
-    add(lines, "modified", about->modified, NULL);
+    add(lines, "kind", about->kind, about->node ? about->node->id : nullptr);
+    add(lines, "language", about->language, nullptr);
+    add(lines, "modified", about->modified, nullptr);
     add_texts(lines, "title", about->titles);
     add_texts(lines, "alternative", about->alternative_titles);
     add_texts(lines, "description", about->descriptions);
@@ -418,7 +419,8 @@ static void describe(struct fc_desc_cache *cache, struct fc_span text, struct fc
     struct fc_document document;
     struct lines *lines = calloc(1, sizeof *lines);
     assert_non_null(lines);
-    assert_int_equal(fc_document_index_cached(cache, text, NULL, &document, NULL, NULL), FC_OK);
+    assert_int_equal(fc_document_index_cached(cache, text, nullptr, &document, nullptr, nullptr),
+                     FC_OK);
     add_description(lines, &document.about);
     qsort(lines->items, lines->count, LINE_BYTES, by_text);
     fc_buf_clear(out);
@@ -433,8 +435,8 @@ static void check_identity(struct fc_span text)
 {
     struct fc_document full;
     struct fc_document brief;
-    enum fc_err err = fc_document_read(text, &full, NULL);
-    assert_int_equal(fc_document_identify(text, &brief, NULL), err);
+    enum fc_err err = fc_document_read(text, &full, nullptr);
+    assert_int_equal(fc_document_identify(text, &brief, nullptr), err);
     if (err == FC_OK) {
         assert_string_equal(brief.key, full.key);
         assert_string_equal(brief.media_type, full.media_type);
@@ -446,10 +448,10 @@ static void check_identity(struct fc_span text)
 
 static void check(const struct triple *triples, const char *title, const char *nested)
 {
-    struct fc_buf text = {0};
-    struct fc_buf first = {0};
+    struct fc_buf text = {};
+    struct fc_buf first = {};
     static struct fc_desc_cache cache; /* all documents share it, and it must change nothing */
-    struct fc_buf other = {0};
+    struct fc_buf other = {};
     for (uint64_t seed = 1; seed <= ROUNDS; seed++) {
         fc_buf_clear(&text);
         write_randomly(triples, seed, &text);
@@ -458,7 +460,7 @@ static void check(const struct triple *triples, const char *title, const char *n
             convert(&text, FC_RDF_TURTLE);
         }
         check_identity(fc_buf_span(&text));
-        describe(seed % 2 ? NULL : &cache, fc_buf_span(&text), seed == 1 ? &first : &other);
+        describe(seed % 2 ? nullptr : &cache, fc_buf_span(&text), seed == 1 ? &first : &other);
         if (seed > 1 && !fc_span_eq(fc_buf_span(&first), fc_buf_span(&other))) {
             (void)fprintf(stderr, "%.*s\ngives\n%sand not\n%s", (int)text.len, text.data,
                           other.data, first.data);
@@ -497,5 +499,5 @@ int main(void)
         cmocka_unit_test(a_schema_org_dataset),
         cmocka_unit_test(a_gaia_x_service),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -22,7 +22,7 @@ static const struct fc_description *describe(void **state, const char *text)
     struct fc_error fault;
     char *json = strdup(text);
     assert_non_null(json);
-    for (char *at = json; (at = strchr(at, '\'')) != NULL;)
+    for (char *at = json; (at = strchr(at, '\'')) != nullptr;)
         *at = '"';
     fc_document_finish(document);
     enum fc_err err = fc_document_describe(fc_span_str(json), document, &fault);
@@ -75,7 +75,8 @@ static void blank_nodes_are_shown_by_their_labels(void **state)
         "{'dct:identifier':{'@id':'http://publications.europa.eu/resource/authority/country/"
         "SWE'}}],"
         "'dct:accrualPeriodicity':{'time:months':'3.0'}}");
-    assert_string_equal(fc_desc_value_name(about->licenses.items, NULL, NULL), "Town licence");
+    assert_string_equal(fc_desc_value_name(about->licenses.items, nullptr, nullptr),
+                        "Town licence");
     assert_int_equal(about->themes.count, 0);
     assert_int_equal(about->places.count, 1);
     assert_string_equal(about->places.items[0].labels.items[0].text, "SE");
@@ -234,7 +235,7 @@ static const struct fc_description *describe_many(void **state, const char *befo
                                                   const char *after, unsigned count,
                                                   const char *rest)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     static const char head[] = DATASET "'dct:title':'T','distribution':[";
     fc_buf_append(&text, head, strlen(head));
     for (unsigned i = 0; i < count; i++) {
@@ -268,7 +269,7 @@ static void excessive_sharing_ends_with_a_warning(void **state)
 {
     enum { RULES = 60 };
     const struct fc_document *document = *state;
-    struct fc_buf rest = {0};
+    struct fc_buf rest = {};
     static const char head[] = "],'policy':{'permission':{'@id':'u:0'}},'x':[{}";
     fc_buf_append(&rest, head, strlen(head));
     for (unsigned i = 0; i < RULES * RULES; i++) {
@@ -397,10 +398,10 @@ static void places_are_known_by_their_iris(void **state)
 static void texts_follow_all_of_the_readers_languages(void **state)
 {
     static const struct fc_desc_text texts[] = {
-        {"et", NULL}, {"de", "de"}, {"en", "en"}, {"pt", "pt"}, {"pt-BR", "pt-BR"}};
+        {"et", nullptr}, {"de", "de"}, {"en", "en"}, {"pt", "pt"}, {"pt-BR", "pt-BR"}};
     static const char *const cases[][2] = {{"fr", "en"},       {"fr-CH,de-CH,en", "de"},
                                            {"fr,et,en", "et"}, {"pt-BR,pt", "pt-BR"},
-                                           {"pt-PT,en", "pt"}, {NULL, "et"}};
+                                           {"pt-PT,en", "pt"}, {nullptr, "et"}};
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
         assert_string_equal(
@@ -411,10 +412,11 @@ static void texts_follow_all_of_the_readers_languages(void **state)
 static void only_a_single_party_is_the_provider(void **state)
 {
     static const char *const cases[][2] = {
-        {DATASET "'dct:publisher':['Roads','Taxes']}", NULL},
-        {DATASET "'dct:creator':['Ann','Bob']}", NULL},
-        {DATASET "'dct:publisher':{'@id':'urn:gov','rdfs:label':['Roads','Taxes']}}", NULL},
-        {DATASET "'dct:publisher':[{'@id':'urn:a','rdfs:label':'Roads'},{'@id':'urn:b'}]}", NULL},
+        {DATASET "'dct:publisher':['Roads','Taxes']}", nullptr},
+        {DATASET "'dct:creator':['Ann','Bob']}", nullptr},
+        {DATASET "'dct:publisher':{'@id':'urn:gov','rdfs:label':['Roads','Taxes']}}", nullptr},
+        {DATASET "'dct:publisher':[{'@id':'urn:a','rdfs:label':'Roads'},{'@id':'urn:b'}]}",
+         nullptr},
         {DATASET "'dct:publisher':[{'@id':'urn:a'},'Roads'],'dct:creator':['Ann','Bob']}", "Roads"},
         {DATASET "'dct:publisher':{'rdfs:label':['City Roads','CR']}}", "CR"},
         {DATASET "'dct:publisher':[{'@value':'Roads','@language':'en'},{'@value':'Wege','@language'"

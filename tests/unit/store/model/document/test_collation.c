@@ -51,7 +51,7 @@ static void any_text_can_be_compared(void **state)
     (void)state;
     assert_int_equal(fc_collation_create("de", &collation), FC_OK);
     assert_int_equal(compare(collation, "BETA", "beta"), 0);
-    assert_true(fc_collation_compare(collation, fc_span(NULL, 0), fc_span_str("a")) < 0);
+    assert_true(fc_collation_compare(collation, fc_span(nullptr, 0), fc_span_str("a")) < 0);
     assert_true(compare(collation, "a\xff\xc3", "b") < 0);
     memset(text, 'u', sizeof text);
     assert_int_equal(fc_collation_compare(collation, fc_span(text, sizeof text),
@@ -108,5 +108,5 @@ int main(void)
         cmocka_unit_test(any_text_can_be_compared),
         cmocka_unit_test(a_prepared_collation_agrees_with_icu),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

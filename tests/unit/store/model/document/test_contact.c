@@ -52,10 +52,10 @@ static void emails(void **state)
     for (size_t i = 0; i < sizeof plain / sizeof plain[0]; i++)
         check(fc_contact_email, plain[i], "a@x.example");
     for (size_t i = 0; i < sizeof none / sizeof none[0]; i++)
-        check(fc_contact_email, none[i], NULL);
+        check(fc_contact_email, none[i], nullptr);
     check(fc_contact_email, "o'neil+r&d@k%C3%B6ln.example", "o'neil+r&d@k\u00f6ln.example");
     memset(long_domain + 2, 'x', FC_CONTACT_BYTES);
-    check(fc_contact_email, long_domain, NULL);
+    check(fc_contact_email, long_domain, nullptr);
 }
 
 static void phones(void **state)
@@ -65,13 +65,13 @@ static void phones(void **state)
     check(fc_contact_phone, "tel:+4930123;ext=7", "+4930123");
     check(fc_contact_phone, "tel:%2B4930123%2C%2C900%23", "+4930123");
     check(fc_contact_phone, "tel:+4930123?body=x", "+4930123");
-    check(fc_contact_phone, "----", NULL);
-    check(fc_contact_phone, "tel:*21*4930123#", NULL);
-    check(fc_contact_phone, "0800 FLOWERS", NULL);
+    check(fc_contact_phone, "----", nullptr);
+    check(fc_contact_phone, "tel:*21*4930123#", nullptr);
+    check(fc_contact_phone, "0800 FLOWERS", nullptr);
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(emails), cmocka_unit_test(phones)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

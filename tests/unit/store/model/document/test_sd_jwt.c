@@ -24,7 +24,7 @@ struct folded {
 static enum fc_err fold(struct folded *folded, const char *before, const char *after,
                         const char *claim)
 {
-    struct fc_buf text = {0}, hash = {0};
+    struct fc_buf text = {}, hash = {};
     struct fc_error fault;
     fc_base64url_encode(fc_span_str(claim), &text);
     struct fc_hash digest = fc_sha256(fc_buf_span(&text));
@@ -36,7 +36,7 @@ static enum fc_err fold(struct folded *folded, const char *before, const char *a
              (const char *)text.data);
     fc_buf_finish(&text);
     fc_buf_finish(&hash);
-    folded->arena = (struct fc_arena){0};
+    folded->arena = (struct fc_arena){};
     assert_int_equal(fc_json_view_load(&folded->arena, fc_span_str(folded->payload), true,
                                        &folded->tree, &fault),
                      FC_OK);
@@ -88,5 +88,5 @@ int main(void)
         cmocka_unit_test(members_and_items),
         cmocka_unit_test(what_is_disclosed_stands_nowhere),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

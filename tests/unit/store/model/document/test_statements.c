@@ -97,9 +97,9 @@ struct result {
 static enum fc_err read_json(struct result *result, const char *json, bool strict)
 {
     const struct fc_statements_options options = {.strict = strict};
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     put_json(&text, json);
-    *result = (struct result){0};
+    *result = (struct result){};
     enum fc_err err = fc_statements_read(fc_buf_span(&text), &options, &result->arena,
                                          &result->statements, &result->fault);
     memset(text.data, 0, text.len); /* the result must not refer to it */
@@ -112,7 +112,7 @@ static void expect(const char *json, const char *wanted)
 {
     for (int i = 0; i < 2; i++) {
         struct result result;
-        struct fc_buf text = {0};
+        struct fc_buf text = {};
         assert_int_equal(read_json(&result, json, false), FC_OK);
         put_statements(&text, &result.statements);
         fc_buf_append(&text, "", 1);
@@ -193,8 +193,8 @@ static void credentials_name_their_subjects(void **state)
 
 static void a_jwt_completes_its_credential(void **state)
 {
-    struct fc_buf payload = {0};
-    struct fc_buf jwt = {0};
+    struct fc_buf payload = {};
+    struct fc_buf jwt = {};
     struct result result;
     (void)state;
     put_json(&payload, "{'jti':'urn:c','iss':'did:i','exp':86400,'vc':{'credentialSubject':"
@@ -221,8 +221,8 @@ static void a_wrapper_adds_nothing_to_a_jwt(void **state)
     };
     (void)state;
     for (size_t i = 0; i < sizeof wrappers / sizeof wrappers[0]; i++) {
-        struct fc_buf payload = {0};
-        struct fc_buf document = {0};
+        struct fc_buf payload = {};
+        struct fc_buf document = {};
         struct result result;
         put_json(&payload, "{'id':'urn:c','credentialSubject':{'id':'urn:s','name':'signed'}}");
         fc_buf_text(&document, wrappers[i]);
@@ -246,7 +246,7 @@ static void keys_come_from_the_json_as_written(void **state)
 {
     static const char *const cases[][2] = {
         {"{'@context':{'ex':'https://e.example/'},'@id':'ex:a'}", "https://e.example/a"},
-        {"{'@context':{'@base':'https://e.example/'},'@id':'a'}", NULL},
+        {"{'@context':{'@base':'https://e.example/'},'@id':'a'}", nullptr},
         {"{'@context':{'D':'dcat:Dataset'},'@graph':[{'@id':'urn:a'},{'@id':'urn:b','@type':'D'}]}",
          "urn:a"},
         {"[{'@id':'urn:a'},{'@id':'urn:b','@type':'dcat:Dataset'}]", "urn:b"},
@@ -277,7 +277,7 @@ static void errors_have_a_place(void **state)
 static void large_nodes_are_merged(void **state)
 {
     enum { COUNT = 300 };
-    struct fc_buf json = {0};
+    struct fc_buf json = {};
     struct result result;
     (void)state;
     for (unsigned i = 0; i < 2 * COUNT; i++) {
@@ -301,7 +301,7 @@ static void large_nodes_are_merged(void **state)
 
 static void similar_names_do_not_collide(void **state)
 {
-    struct fc_buf json = {0};
+    struct fc_buf json = {};
     struct result result;
     (void)state;
     for (unsigned i = 0; i < 90000; i++)
@@ -315,7 +315,7 @@ static void similar_names_do_not_collide(void **state)
 
 static void costly_contexts_are_ignored(void **state)
 {
-    struct fc_buf json = {0};
+    struct fc_buf json = {};
     struct result result;
     (void)state;
     fc_buf_text(&json, "{'n':1,'@context':{'n':'urn:n'");
@@ -337,7 +337,7 @@ static void costly_contexts_are_ignored(void **state)
 
 static void long_iris_are_not_copied_without_end(void **state)
 {
-    struct fc_buf json = {0};
+    struct fc_buf json = {};
     struct result result;
     (void)state;
     fc_buf_text(&json, "{'@context':{'n':'urn:");
@@ -367,17 +367,17 @@ static void *read_many_contexts(void *wrong)
                               !fc_stmt_values(result.statements.root, iri);
         fc_arena_finish(&result.arena);
     }
-    return NULL;
+    return nullptr;
 }
 
 static void results_do_not_depend_on_the_cache(void **state)
 {
     pthread_t thread;
-    unsigned wrong[2] = {0};
+    unsigned wrong[2] = {};
     (void)state;
-    assert_int_equal(pthread_create(&thread, NULL, read_many_contexts, &wrong[0]), 0);
+    assert_int_equal(pthread_create(&thread, nullptr, read_many_contexts, &wrong[0]), 0);
     (void)read_many_contexts(&wrong[1]);
-    assert_int_equal(pthread_join(thread, NULL), 0);
+    assert_int_equal(pthread_join(thread, nullptr), 0);
     assert_int_equal(wrong[0] + wrong[1], 0);
 }
 
@@ -399,5 +399,5 @@ int main(void)
         cmocka_unit_test(long_iris_are_not_copied_without_end),
         cmocka_unit_test(results_do_not_depend_on_the_cache),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -34,7 +34,7 @@ static void *read_twice(void *ctx)
 {
     struct attempt *attempt = ctx;
     const struct fc_statements_options options = {.strict = true};
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     struct fc_statements statements;
     struct fc_error fault;
     nomem_fail(attempt->nth);
@@ -45,13 +45,13 @@ static void *read_twice(void *ctx)
     err = fc_statements_read(attempt->document, &options, &arena, &statements, &fault);
     attempt->right = attempt->right && err == FC_OK && is_complete(&statements);
     fc_arena_finish(&arena);
-    return NULL;
+    return nullptr;
 }
 
 static void write_sd_jwt(struct fc_buf *jwt)
 {
-    struct fc_buf claim = {0};
-    struct fc_buf payload = {0};
+    struct fc_buf claim = {};
+    struct fc_buf payload = {};
     fc_base64url_encode(fc_span_str("[\"salt\",\"gx:note\",\"N\"]"), &claim);
     const struct fc_hash hash = fc_sha256(fc_buf_span(&claim));
     fc_buf_text(&payload, "{\"@context\":[\"https://www.w3.org/ns/credentials/v2\","
@@ -74,14 +74,14 @@ static void write_sd_jwt(struct fc_buf *jwt)
 
 static void a_failed_allocation_is_reported(void **state)
 {
-    struct fc_buf jwt = {0};
+    struct fc_buf jwt = {};
     (void)state;
     write_sd_jwt(&jwt);
     struct attempt attempt = {.document = fc_buf_span(&jwt), .failed = true};
     for (; attempt.failed; attempt.nth++) {
         pthread_t thread;
-        assert_int_equal(pthread_create(&thread, NULL, read_twice, &attempt), 0);
-        assert_int_equal(pthread_join(thread, NULL), 0);
+        assert_int_equal(pthread_create(&thread, nullptr, read_twice, &attempt), 0);
+        assert_int_equal(pthread_join(thread, nullptr), 0);
         if (!attempt.right)
             fail_msg("wrong result when allocation %u fails", (unsigned)attempt.nth);
     }
@@ -92,5 +92,5 @@ static void a_failed_allocation_is_reported(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(a_failed_allocation_is_reported)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -13,7 +13,7 @@
 static struct fc_property_meaning meaning_of(const char *text)
 {
     return fc_vocabulary_property(
-        &(struct fc_stmt_name){strchr(text, ':') ? text : NULL, fc_iri_local(text)});
+        &(struct fc_stmt_name){strchr(text, ':') ? text : nullptr, fc_iri_local(text)});
 }
 
 static void names_are_read_by_namespace(void **state)
@@ -61,7 +61,7 @@ static void check_rows(const struct fc_vocabulary *vocabulary, const struct fc_v
             int len = (int)strcspn(at, " ");
             int end =
                 snprintf(iri, sizeof iri, "http:%.*s%.*s", prefix, vocabulary->namespaces, len, at);
-            struct fc_stmt_name name = {prefix > 0 ? iri : NULL, iri + end - len};
+            struct fc_stmt_name name = {prefix > 0 ? iri : nullptr, iri + end - len};
             int found = classes ? (int)fc_vocabulary_class(&name)
                                 : (int)fc_vocabulary_property(&name).property;
             if (!vocabulary->namespaces[0] && !classes)
@@ -130,7 +130,7 @@ static void check_section(struct fc_buf *text, const char *before, const char *a
 
 static void manual_lists_the_vocabularies(void **state)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     (void)state;
     append(&text, "| vocabulary | namespaces |\n|---|---|\n");
     for (size_t i = 0; fc_vocabulary_at(i + 1); i++) {
@@ -150,11 +150,11 @@ static void manual_lists_the_names(void **state)
 #define NAME(id, name) name,
     static const char *const meanings[] = {FC_PROPERTY_TABLE(NAME)};
 #undef NAME
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     (void)state;
     append(&text, "| meaning | names |\n|---|---|\n");
     for (int meaning = FC_PROP_IGNORED; meaning < FC_PROP_COUNT; meaning++) {
-        struct fc_buf names = {0};
+        struct fc_buf names = {};
         append_plain_names(&names, meaning);
         if (names.len > 0) {
             append(&text, "| ");
@@ -176,5 +176,5 @@ int main(void)
         cmocka_unit_test(manual_lists_the_vocabularies),
         cmocka_unit_test(manual_lists_the_names),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

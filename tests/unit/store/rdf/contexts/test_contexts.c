@@ -49,7 +49,7 @@ static enum fc_err entry(void *ctx, const struct fc_hash *publisher, struct fc_s
 
 static void expect(const struct fc_contexts *contexts, const char *address, const char *text)
 {
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     enum fc_err err = fc_contexts_find(contexts, fc_span_str(address), &out);
     assert_int_equal(err, text ? FC_OK : FC_E_MISSING);
     fc_buf_append(&out, "", 1);
@@ -73,13 +73,13 @@ static void test_folder(void **state)
     expect(&contexts, "https://data.example/terms/v2", "two");
     expect(&contexts, "https://data.example/terms/v2.jsonld", "two");
     expect(&contexts, "https://data.example/query?v=3", "three");
-    expect(&contexts, "https://data.example/terms", NULL); /* a folder */
+    expect(&contexts, "https://data.example/terms", nullptr); /* a folder */
     expect(&contexts, "https://www.w3.org/ns/credentials/v2", "BitstringStatusList");
-    expect(&contexts, "https://data.example/../secret", NULL);
-    expect(&contexts, "https://../../etc/passwd", NULL);
-    expect(&contexts, "file:///etc/passwd", NULL);
-    expect(&contexts, "https://", NULL);
-    expect(NULL, "https://data.example/terms/v1", NULL);
+    expect(&contexts, "https://data.example/../secret", nullptr);
+    expect(&contexts, "https://../../etc/passwd", nullptr);
+    expect(&contexts, "file:///etc/passwd", nullptr);
+    expect(&contexts, "https://", nullptr);
+    expect(nullptr, "https://data.example/terms/v1", nullptr);
 }
 
 static void test_publisher(void **state)
@@ -90,7 +90,7 @@ static void test_publisher(void **state)
     expect(&contexts, "https://firma.example/own", "entry");
     expect(&contexts, "https://www.w3.org/ns/did/v1", "alsoKnownAs");
     contexts.publisher.b[0] = 2; /* another one's document */
-    expect(&contexts, "https://firma.example/own", NULL);
+    expect(&contexts, "https://firma.example/own", nullptr);
     save("firma.example/own", "file");
     contexts.publisher.b[0] = 1;
     expect(&contexts, "https://firma.example/own", "file");
@@ -107,10 +107,10 @@ static void test_snapshot(void **state)
     save("kept.example/v1.json", "new");
     save("kept.example/v2", "later");
     expect(&contexts, "https://kept.example/v1", "old");
-    expect(&contexts, "https://kept.example/v2", NULL);
+    expect(&contexts, "https://kept.example/v2", nullptr);
     assert_int_equal(fc_contexts_snapshot_take(folder), FC_OK);
-    expect(&(struct fc_contexts){0}, "https://kept.example/v1", "new");
-    expect(NULL, "https://kept.example/v1", NULL);
+    expect(&(struct fc_contexts){}, "https://kept.example/v1", "new");
+    expect(nullptr, "https://kept.example/v1", nullptr);
     assert_int_not_equal(fc_contexts_snapshot_fingerprint(), before);
 
     for (int i = 0; i < 2; i++) { /* two links in a cycle give endless paths */
@@ -131,7 +131,7 @@ int main(void)
     };
     char *made = tempdir_create();
     snprintf(folder, sizeof folder, "%s", made);
-    int failed = cmocka_run_group_tests(tests, NULL, NULL);
+    int failed = cmocka_run_group_tests(tests, nullptr, nullptr);
     tempdir_destroy(made);
     return failed;
 }

@@ -38,10 +38,10 @@ static const char *meaning(const char *address, const char *text)
              address, text);
     iri[0] = '\0';
     assert_int_equal(fc_ld_create(&options, &ld), FC_OK);
-    enum fc_err err = fc_ld_expand(ld, fc_span_str(document), NULL, &items);
+    enum fc_err err = fc_ld_expand(ld, fc_span_str(document), nullptr, &items);
     if (err != FC_OK)
         fail_msg("%s: %s", address, fc_ld_fault(ld)->text);
-    const struct fc_ld_property *first = items->first ? items->first->properties.first : NULL;
+    const struct fc_ld_property *first = items->first ? items->first->properties.first : nullptr;
     if (first)
         snprintf(iri, sizeof iri, "%.*s", (int)first->iri.len, (const char *)first->iri.data);
     fc_ld_destroy(ld);
@@ -52,11 +52,11 @@ static const char *meaning(const char *address, const char *text)
 static void test_all_can_be_used(void **state)
 {
     (void)state;
-    struct fc_buf table = {0};
+    struct fc_buf table = {};
     size_t count = 0;
     assert_int_equal(fc_file_read(TABLE, 1 << 20, &table), FC_OK);
     fc_buf_append(&table, "", 1);
-    for (char *line = strtok((char *)table.data, "\n"); line; line = strtok(NULL, "\n")) {
+    for (char *line = strtok((char *)table.data, "\n"); line; line = strtok(nullptr, "\n")) {
         char address[200];
         if (line[0] < '0' || line[0] > '9')
             continue;
@@ -101,7 +101,7 @@ static void test_terms_mean_what_they_should(void **state)
 static void test_near_ones_are_not_exact(void **state)
 {
     (void)state;
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     struct fc_span schema = fc_span_str("https://schema.org/"), none = fc_span_str("https://x/");
     assert_int_equal(fc_contexts_find_built_in(schema, true, &out), FC_E_MISSING);
     assert_int_equal(fc_contexts_find_built_in(schema, false, &out), FC_OK);
@@ -121,7 +121,7 @@ static void test_the_same_as_published(void **state)
         {"https://w3id.org/dspace/2025/1/odrl-profile.jsonld", "odrl.jsonld"},
     };
     for (size_t i = 0; i < 2; i++) {
-        struct fc_buf published = {0}, ours = {0}, texts[2] = {{0}, {0}};
+        struct fc_buf published = {}, ours = {}, texts[2] = {{0}, {0}};
         struct fc_error fault;
         const char *path = data_path("dsp-2025-1/context/%s", pairs[i][1]);
         assert_int_equal(fc_file_read(path, 1 << 20, &published), FC_OK);
@@ -154,14 +154,14 @@ static void put_origin(struct fc_buf *out, const char *context)
 static void test_docs_list_the_table(void **state)
 {
     (void)state;
-    struct fc_buf table = {0}, rows[2] = {{0}, {0}}, text = {0};
-    const char *difference = NULL;
+    struct fc_buf table = {}, rows[2] = {{0}, {0}}, text = {};
+    const char *difference = nullptr;
     assert_int_equal(fc_file_read(TABLE, 1 << 20, &table), FC_OK);
     fc_buf_append(&table, "", 1);
     char *body = strstr((char *)table.data, "\n\n");
     assert_non_null(body);
     *body = '\0';
-    for (char *line = strtok((char *)table.data, "\n"); line; line = strtok(NULL, "\n")) {
+    for (char *line = strtok((char *)table.data, "\n"); line; line = strtok(nullptr, "\n")) {
         if (line[0] == '#') {
             difference = line + 2;
             continue;
@@ -174,7 +174,7 @@ static void test_docs_list_the_table(void **state)
         fc_buf_text(&rows[exact], url);
         fc_buf_text(&rows[exact], "` | ");
         if (exact)
-            put_origin(&rows[exact], body + 2 + strtoul(line, NULL, 10));
+            put_origin(&rows[exact], body + 2 + strtoul(line, nullptr, 10));
         else
             fc_buf_text(&rows[exact], difference);
         fc_buf_text(&rows[exact], " |\n");
@@ -200,5 +200,5 @@ int main(void)
         cmocka_unit_test(test_the_same_as_published),
         cmocka_unit_test(test_docs_list_the_table),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

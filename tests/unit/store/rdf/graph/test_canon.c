@@ -24,7 +24,7 @@ static struct fc_rdf *read_nquads(struct fc_span text)
     struct fc_rdf *rdf;
     struct fc_error fault;
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
-    if (fc_rdf_read(rdf, FC_RDF_NQUADS, text, NULL, NULL, &fault) != FC_OK)
+    if (fc_rdf_read(rdf, FC_RDF_NQUADS, text, nullptr, nullptr, &fault) != FC_OK)
         fail_msg("%u: %s", fault.line, fault.text);
     fc_rdf_sort(rdf);
     return rdf;
@@ -63,7 +63,7 @@ static bool maps(const struct fc_rdf *rdf, const uint32_t *labels, struct fc_spa
     struct fc_json_value *map;
     size_t named = 0;
     bool same = true;
-    assert_int_equal(fc_json_parse(wanted, &map, NULL), FC_OK);
+    assert_int_equal(fc_json_parse(wanted, &map, nullptr), FC_OK);
     for (uint32_t i = 0; i < fc_rdf_term_count(rdf); i++) {
         char label[16];
         if (labels[i] == UINT32_MAX)
@@ -82,16 +82,16 @@ static bool maps(const struct fc_rdf *rdf, const uint32_t *labels, struct fc_spa
 /* What is wrong; NULL: nothing. */
 static const char *fail_of(const struct fc_json_value *test)
 {
-    const char *type = text_of(test, "type"), *failure = NULL;
-    struct fc_buf action = {0}, result = {0}, is = {0};
-    uint32_t *labels = NULL;
+    const char *type = text_of(test, "type"), *failure = nullptr;
+    struct fc_buf action = {}, result = {}, is = {};
+    uint32_t *labels = nullptr;
     bool sha384 = strcmp(text_of(test, "hashAlgorithm"), "SHA384") == 0;
     read_file(text_of(test, "action"), &action);
     struct fc_rdf *rdf = read_nquads(fc_buf_span(&action));
     enum fc_err err =
         fc_canon(rdf, sha384 ? FC_CANON_SHA384 : FC_CANON_SHA256, FC_CANON_WORK, &is, &labels);
     if (strcmp(type, "rdfc:RDFC10NegativeEvalTest") == 0) {
-        failure = err == FC_E_BOUND ? NULL : "has no bound";
+        failure = err == FC_E_BOUND ? nullptr : "has no bound";
     } else if (err != FC_OK) {
         failure = fc_err_name(err);
     } else {
@@ -99,7 +99,7 @@ static const char *fail_of(const struct fc_json_value *test)
         bool same = strcmp(type, "rdfc:RDFC10MapTest") == 0
                         ? maps(rdf, labels, fc_buf_span(&result))
                         : fc_span_eq(fc_buf_span(&is), fc_buf_span(&result));
-        failure = same ? NULL : "comes out otherwise";
+        failure = same ? nullptr : "comes out otherwise";
     }
     free(labels);
     fc_buf_finish(&action);
@@ -111,20 +111,20 @@ static const char *fail_of(const struct fc_json_value *test)
 
 static void w3c(void **state)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     struct fc_json_value *manifest;
     unsigned failed = 0;
     (void)state;
     assert_int_equal(fc_file_read(data_path("w3c/rdf-canon/manifest.jsonld"), TEXT_MAX, &text),
                      FC_OK);
-    assert_int_equal(fc_json_parse(fc_buf_span(&text), &manifest, NULL), FC_OK);
+    assert_int_equal(fc_json_parse(fc_buf_span(&text), &manifest, nullptr), FC_OK);
     const struct fc_json_value *entries = fc_json_get(manifest, "entries");
     for (size_t i = 0; i < fc_json_count(entries); i++) {
         const struct fc_json_value *test = fc_json_at(entries, i);
         const char *failure = fail_of(test);
         if (failure)
             print_error("%s: %s\n", text_of(test, "id"), failure);
-        failed += failure != NULL;
+        failed += failure != nullptr;
     }
     assert_true(fc_json_count(entries) > 60);
     assert_int_equal(failed, 0);
@@ -162,7 +162,7 @@ static void write_shuffled(struct fc_rng *rng, const uint8_t parts[STATEMENTS][4
 static void canonical(const struct fc_buf *text, struct fc_buf *out)
 {
     struct fc_rdf *rdf = read_nquads(fc_buf_span(text));
-    assert_int_equal(fc_canon(rdf, FC_CANON_SHA256, FC_CANON_WORK, out, NULL), FC_OK);
+    assert_int_equal(fc_canon(rdf, FC_CANON_SHA256, FC_CANON_WORK, out, nullptr), FC_OK);
     fc_rdf_destroy(rdf);
 }
 
@@ -173,7 +173,7 @@ static void order_and_labels_do_not_matter(void **state)
     (void)state;
     fc_rng_init(&rng, seed);
     for (unsigned i = 0; i < TEXTS; i++) {
-        struct fc_buf one = {0}, other = {0}, left = {0}, right = {0}, again = {0};
+        struct fc_buf one = {}, other = {}, left = {}, right = {}, again = {};
         uint8_t parts[STATEMENTS][4];
         for (size_t k = 0; k < STATEMENTS; k++) {
             parts[k][0] = (uint8_t)fc_rng_below(&rng, NODES);
@@ -202,7 +202,7 @@ static void order_and_labels_do_not_matter(void **state)
  * The expected hash is that of the output of npm's rdf-canonize 5.0.0. */
 static void labelled_leaves_are_ordered_as_text(void **state)
 {
-    struct fc_buf text = {0}, out = {0};
+    struct fc_buf text = {}, out = {};
     (void)state;
     for (const char *chain = "ab"; *chain; chain++) {
         for (int i = 0; i < 9; i++)
@@ -226,7 +226,7 @@ static void work_has_a_bound(void **state)
     static const size_t lengths[] = {100, 100000};
     (void)state;
     for (size_t i = 0; i < 2; i++) {
-        struct fc_buf text = {0}, out = {0};
+        struct fc_buf text = {}, out = {};
         for (size_t k = 0; k < lengths[i]; k++) {
             char line[64];
             fc_rdf_snprintf(line, sizeof line, "_:n%zu <u:next> _:n%zu .\n", k,
@@ -234,7 +234,7 @@ static void work_has_a_bound(void **state)
             fc_buf_append(&text, line, strlen(line));
         }
         struct fc_rdf *rdf = read_nquads(fc_buf_span(&text));
-        assert_int_equal(fc_canon(rdf, FC_CANON_SHA256, FC_CANON_WORK, &out, NULL),
+        assert_int_equal(fc_canon(rdf, FC_CANON_SHA256, FC_CANON_WORK, &out, nullptr),
                          i == 0 ? FC_OK : FC_E_BOUND);
         fc_rdf_destroy(rdf);
         fc_buf_finish(&text);
@@ -250,5 +250,5 @@ int main(void)
         cmocka_unit_test(labelled_leaves_are_ordered_as_text),
         cmocka_unit_test(work_has_a_bound),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

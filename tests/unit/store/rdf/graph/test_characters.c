@@ -38,7 +38,7 @@ static void iris_are_made_strict_and_found_again(void **state)
         {"http://u:p@[::1]:80/é?\uE000", "http://u:p@[::1]:80/é?\uE000"},
         {"asset [1]", "asset [1]"},
     };
-    struct fc_buf hold = {0};
+    struct fc_buf hold = {};
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         assert_string_equal(fc_iri_strict(fc_span_str(rows[i][0]), &hold).data, rows[i][1]);
@@ -62,7 +62,7 @@ static void an_iri_that_grows_too_long_loses_its_statement(void **state)
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
     assert_int_equal(fc_rdf_add(rdf, &plain, &brackets, &plain), FC_OK);
     assert_int_equal(fc_rdf_add(rdf, &plain, &plain, &plain), FC_OK);
-    assert_int_equal(fc_rdf_strict(rdf, NULL), FC_OK);
+    assert_int_equal(fc_rdf_strict(rdf, nullptr), FC_OK);
     fc_rdf_all(rdf, &count);
     assert_int_equal(count, 1);
     fc_rdf_destroy(rdf);
@@ -74,5 +74,5 @@ int main(void)
         cmocka_unit_test(many_bytes_are_judged_as_each_is),
         cmocka_unit_test(iris_are_made_strict_and_found_again),
         cmocka_unit_test(an_iri_that_grows_too_long_loses_its_statement)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -9,7 +9,7 @@
 
 static void the_first_fault_is_told(void **state)
 {
-    struct fc_error fault = {0};
+    struct fc_error fault = {};
     (void)state;
     fc_rdf_say(&fault, 3, 7, "no %s here\r\n", "statement");
     fc_rdf_say(&fault, 4, 1, "what follows from it");
@@ -32,5 +32,5 @@ int main(void)
         cmocka_unit_test(the_first_fault_is_told),
         cmocka_unit_test(texts_are_cut),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

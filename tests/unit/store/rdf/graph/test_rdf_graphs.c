@@ -87,5 +87,5 @@ int main(void)
         cmocka_unit_test(a_name_sets_apart),
         cmocka_unit_test(changes_reach_all_graphs),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

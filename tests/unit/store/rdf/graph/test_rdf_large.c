@@ -84,5 +84,5 @@ int main(void)
         cmocka_unit_test(texts_are_on_disk),
         cmocka_unit_test(statements_come_together),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -149,5 +149,5 @@ int main(void)
         cmocka_unit_test(a_part_borrows_its_terms),
         cmocka_unit_test(parts_of_any_size),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

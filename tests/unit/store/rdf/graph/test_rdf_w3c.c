@@ -32,12 +32,12 @@ static enum fc_err read_file(const char *folder, const char *name, enum fc_rdf_s
                              const char *base, struct fc_rdf **rdf, struct fc_error *fault)
 {
     char path[1024];
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     fc_rdf_snprintf(path, sizeof path, "%s/%s", data_path("w3c/%s", folder), name);
     assert_int_equal(fc_rdf_create(rdf), FC_OK);
     enum fc_err err = fc_file_read(path, TEXT_MAX, &bytes);
     if (err == FC_OK)
-        err = fc_rdf_read(*rdf, syntax, fc_buf_span(&bytes), base, NULL, fault);
+        err = fc_rdf_read(*rdf, syntax, fc_buf_span(&bytes), base, nullptr, fault);
     if (err == FC_OK)
         fc_rdf_sort(*rdf);
     fc_buf_finish(&bytes);
@@ -46,9 +46,9 @@ static enum fc_err read_file(const char *folder, const char *name, enum fc_rdf_s
 
 static bool say_the_same(const struct fc_rdf *a, const struct fc_rdf *b)
 {
-    struct fc_buf left = {0}, right = {0};
-    assert_int_equal(fc_canon(a, FC_CANON_SHA256, FC_CANON_WORK, &left, NULL), FC_OK);
-    assert_int_equal(fc_canon(b, FC_CANON_SHA256, FC_CANON_WORK, &right, NULL), FC_OK);
+    struct fc_buf left = {}, right = {};
+    assert_int_equal(fc_canon(a, FC_CANON_SHA256, FC_CANON_WORK, &left, nullptr), FC_OK);
+    assert_int_equal(fc_canon(b, FC_CANON_SHA256, FC_CANON_WORK, &right, nullptr), FC_OK);
     bool same = fc_span_eq(fc_buf_span(&left), fc_buf_span(&right));
     if (!same)
         print_error("is     %.*swanted %.*s", (int)left.len, left.len ? (char *)left.data : "",
@@ -65,22 +65,22 @@ static const char *fail_of(const struct suite *suite, const struct fc_rdf *manif
     const char *action =
         (const char *)fc_rdf_term(manifest, fc_rdf_object(manifest, test, MF "action")).text.data;
     struct fc_rdf *is, *wanted;
-    struct fc_error fault = {0};
-    const char *failure = NULL;
+    struct fc_error fault = {};
+    const char *failure = nullptr;
     enum fc_err err =
         read_file(suite->folder, action + strlen(base), suite->syntax, action, &is, &fault);
     fc_rdf_snprintf(said, 256, "%u: %s", fault.line, fault.text);
     if (fc_rdf_has_type(manifest, test, suite->negative)) {
-        failure = err == FC_E_FORMAT && fault.text[0] ? NULL : "is no fault";
+        failure = err == FC_E_FORMAT && fault.text[0] ? nullptr : "is no fault";
     } else if (err != FC_OK) { /* a zero byte is no text to us, as everywhere */
-        failure = strstr(fault.text, "zero byte") ? NULL : "is a fault";
+        failure = strstr(fault.text, "zero byte") ? nullptr : "is a fault";
     } else if (fc_rdf_has_type(manifest, test, suite->eval)) {
         fc_rdf_id result = fc_rdf_object(manifest, test, MF "result");
         const char *name = (const char *)fc_rdf_term(manifest, result).text.data;
         assert_int_equal(
             read_file(suite->folder, name + strlen(base), FC_RDF_NQUADS, name, &wanted, &fault),
             FC_OK);
-        failure = say_the_same(is, wanted) ? NULL : "says something else";
+        failure = say_the_same(is, wanted) ? nullptr : "says something else";
         fc_rdf_destroy(wanted);
     }
     fc_rdf_destroy(is);
@@ -90,7 +90,7 @@ static const char *fail_of(const struct suite *suite, const struct fc_rdf *manif
 static void run_suite(const struct suite *suite)
 {
     struct fc_rdf *manifest;
-    struct fc_error fault = {0};
+    struct fc_error fault = {};
     size_t count;
     unsigned tests = 0, failed = 0;
     char base[256], said[256];
@@ -104,7 +104,7 @@ static void run_suite(const struct suite *suite)
             continue;
         const char *failure = fail_of(suite, manifest, all[i].s, base, said);
         tests++;
-        failed += failure != NULL;
+        failed += failure != nullptr;
         if (failure)
             print_error("%s: %s (%s)\n", (const char *)fc_rdf_term(manifest, all[i].s).text.data,
                         failure, said);
@@ -161,6 +161,6 @@ int main(int argc, char **argv)
     };
     const struct CMUnitTest trig_tests[] = {cmocka_unit_test(trig)};
     if (argc > 1 && strcmp(argv[1], "trig") == 0)
-        return cmocka_run_group_tests(trig_tests, NULL, NULL);
-    return cmocka_run_group_tests(tests, NULL, NULL);
+        return cmocka_run_group_tests(trig_tests, nullptr, nullptr);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

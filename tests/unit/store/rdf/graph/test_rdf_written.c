@@ -43,10 +43,10 @@ static struct fc_rdf *read_as(enum fc_rdf_syntax syntax, struct fc_span text, co
 
 static char *canonical(const struct fc_rdf *rdf)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     struct fc_json *json = fc_json_create();
-    fc_json_array(json, NULL);
-    assert_int_equal(fc_rdf_json_nodes(json, rdf, FC_RDF_NONE, "b", NULL), FC_OK);
+    fc_json_array(json, nullptr);
+    assert_int_equal(fc_rdf_json_nodes(json, rdf, FC_RDF_NONE, "b", nullptr), FC_OK);
     fc_json_end(json);
     assert_int_equal(fc_json_write(json, &text), FC_OK);
     fc_json_destroy(json);
@@ -57,7 +57,7 @@ static char *canonical(const struct fc_rdf *rdf)
 /* The text says what the Turtle says. */
 static void check_says(const char *text, const struct fc_rdf *rdf, const char *turtle)
 {
-    struct fc_rdf *wanted = read_as(FC_RDF_TURTLE, fc_span_str(turtle), NULL, NULL);
+    struct fc_rdf *wanted = read_as(FC_RDF_TURTLE, fc_span_str(turtle), nullptr, nullptr);
     char *is = canonical(rdf), *should = canonical(wanted);
     if (strcmp(is, should) != 0)
         fail_msg("%s\nis     %s\nwanted %s", text, is, should);
@@ -79,7 +79,7 @@ static void check_told(const char *text, const struct fc_rdf_diagnostics *odds,
     if (odd->count > 0)
         fc_rdf_diagnostic_format(kind, fc_span_str(odd->text), fc_span_str(odd->instead), said,
                                  sizeof said);
-    if (told != (words != NULL) || (words && (!strstr(said, words) || odd->line != line)))
+    if (told != (words != nullptr) || (words && (!strstr(said, words) || odd->line != line)))
         fail_msg("%s\n%u told; %u: %s", text, told, odd->line, said);
 }
 
@@ -104,7 +104,7 @@ static char *with_link(enum fc_rdf_syntax syntax, const char *link)
         [FC_RDF_XML] = {X "<c:page r:resource='", "'/><d:title>T</d:title>" X_END},
         [FC_RDF_JSON_LD] = {J "\"c:page\":{\"@id\":\"", "\"},\"d:title\":\"T\"}"},
     };
-    char *text = NULL;
+    char *text = nullptr;
     size_t len = 0;
     FILE *out = open_memstream(&text, &len);
     (void)fputs(parts[syntax][0], out);
@@ -121,41 +121,43 @@ static void one_link_in_all_syntaxes(void **state)
         const char *base, *says; /* says: NULL: nothing is told */
         enum fc_rdf_diagnostic_kind kind;
     } cases[] = {
-        {"https://e/a b", "https://e/a%20b", NULL,
+        {"https://e/a b", "https://e/a%20b", nullptr,
          "<https://e/a b> is not a valid IRI: read as <https://e/a%20b>", FC_RDF_DIAGNOSTIC_IRI},
-        {"https://e/a\t", "https://e/a", NULL, "a\\t> is not", FC_RDF_DIAGNOSTIC_IRI},
-        {" \nhttps://e/a\n", "https://e/a", NULL, "a\\n> is not", FC_RDF_DIAGNOSTIC_IRI},
-        {"https://e/a\nb", "https://e/a%20b", NULL, "a\\nb> is not", FC_RDF_DIAGNOSTIC_IRI},
-        {"https://e/\"a\"", "https://e/%22a%22", NULL, "\"a\"> is not", FC_RDF_DIAGNOSTIC_IRI},
-        {"https://e/<id>/x", "https://e/%3Cid%3E/x", NULL, "<id>", FC_RDF_DIAGNOSTIC_IRI},
-        {"<https://e/a", "https://e/a", NULL, "<<https://e/a> is not", FC_RDF_DIAGNOSTIC_IRI},
-        {"\"https://e/a\"", "https://e/a", NULL, "is not a valid IRI", FC_RDF_DIAGNOSTIC_IRI},
-        {"https://e/{id}|^`", "https://e/%7Bid%7D%7C%5E%60", NULL, "{id}", FC_RDF_DIAGNOSTIC_IRI},
-        {"file:\\\\e\\a", "file:%5C%5Ce%5Ca", NULL, "\\e\\a>", FC_RDF_DIAGNOSTIC_IRI},
-        {"https://e/100%/%zz%2", "https://e/100%25/%25zz%252", NULL, "100%/",
+        {"https://e/a\t", "https://e/a", nullptr, "a\\t> is not", FC_RDF_DIAGNOSTIC_IRI},
+        {" \nhttps://e/a\n", "https://e/a", nullptr, "a\\n> is not", FC_RDF_DIAGNOSTIC_IRI},
+        {"https://e/a\nb", "https://e/a%20b", nullptr, "a\\nb> is not", FC_RDF_DIAGNOSTIC_IRI},
+        {"https://e/\"a\"", "https://e/%22a%22", nullptr, "\"a\"> is not", FC_RDF_DIAGNOSTIC_IRI},
+        {"https://e/<id>/x", "https://e/%3Cid%3E/x", nullptr, "<id>", FC_RDF_DIAGNOSTIC_IRI},
+        {"<https://e/a", "https://e/a", nullptr, "<<https://e/a> is not", FC_RDF_DIAGNOSTIC_IRI},
+        {"\"https://e/a\"", "https://e/a", nullptr, "is not a valid IRI", FC_RDF_DIAGNOSTIC_IRI},
+        {"https://e/{id}|^`", "https://e/%7Bid%7D%7C%5E%60", nullptr, "{id}",
          FC_RDF_DIAGNOSTIC_IRI},
-        {"https://e/B\xc3\xa4ume%20.html", "https://e/B\xc3\xa4ume%20.html", NULL, NULL, 0},
-        {"mailto:a@e", "mailto:a@e", NULL, NULL, 0},
-        {"", NULL, NULL, "<> is relative: use --base", FC_RDF_DIAGNOSTIC_RELATIVE},
-        {"", "https://b/c/d", "https://b/c/d#e", NULL, 0},
-        {"#kontakt", NULL, NULL, "<#kontakt> is relative: use --base", FC_RDF_DIAGNOSTIC_RELATIVE},
-        {"www.e/a b", NULL, NULL, "<www.e/a b> is relative", FC_RDF_DIAGNOSTIC_RELATIVE},
-        {"../x", "https://b/x", "https://b/c/d", NULL, 0},
+        {"file:\\\\e\\a", "file:%5C%5Ce%5Ca", nullptr, "\\e\\a>", FC_RDF_DIAGNOSTIC_IRI},
+        {"https://e/100%/%zz%2", "https://e/100%25/%25zz%252", nullptr, "100%/",
+         FC_RDF_DIAGNOSTIC_IRI},
+        {"https://e/B\xc3\xa4ume%20.html", "https://e/B\xc3\xa4ume%20.html", nullptr, nullptr, 0},
+        {"mailto:a@e", "mailto:a@e", nullptr, nullptr, 0},
+        {"", nullptr, nullptr, "<> is relative: use --base", FC_RDF_DIAGNOSTIC_RELATIVE},
+        {"", "https://b/c/d", "https://b/c/d#e", nullptr, 0},
+        {"#kontakt", nullptr, nullptr, "<#kontakt> is relative: use --base",
+         FC_RDF_DIAGNOSTIC_RELATIVE},
+        {"www.e/a b", nullptr, nullptr, "<www.e/a b> is relative", FC_RDF_DIAGNOSTIC_RELATIVE},
+        {"../x", "https://b/x", "https://b/c/d", nullptr, 0},
         {"x y", "https://b/c/x%20y", "https://b/c/d", "read as <https://b/c/x%20y>",
          FC_RDF_DIAGNOSTIC_IRI},
-        {"dct:LicenseDocument", "http://purl.org/dc/terms/LicenseDocument", NULL,
+        {"dct:LicenseDocument", "http://purl.org/dc/terms/LicenseDocument", nullptr,
          "<dct:LicenseDocument> is not a complete IRI", FC_RDF_DIAGNOSTIC_NAME},
-        {"data@city.example", "mailto:data@city.example", NULL,
+        {"data@city.example", "mailto:data@city.example", nullptr,
          "<data@city.example> is not a complete IRI: read as <mailto:", FC_RDF_DIAGNOSTIC_NAME},
-        {"www.city.example/data", "http://www.city.example/data", NULL, "read as <http://www.",
+        {"www.city.example/data", "http://www.city.example/data", nullptr, "read as <http://www.",
          FC_RDF_DIAGNOSTIC_NAME},
         {"data@city.example", "mailto:data@city.example", "https://b/c/d",
          "read as <mailto:", FC_RDF_DIAGNOSTIC_NAME},
         {"www.city.example/data", "http://www.city.example/data", "https://b/c/d",
          "read as <http://www.", FC_RDF_DIAGNOSTIC_NAME},
-        {"a/b@city.example", "https://b/c/a/b@city.example", "https://b/c/d", NULL, 0},
-        {"x:LicenseDocument", "x:LicenseDocument", NULL, NULL, 0},
-        {"http:", NULL, NULL, "\"http:\" is not a valid IRI", FC_RDF_DIAGNOSTIC_TEXT},
+        {"a/b@city.example", "https://b/c/a/b@city.example", "https://b/c/d", nullptr, 0},
+        {"x:LicenseDocument", "x:LicenseDocument", nullptr, nullptr, 0},
+        {"http:", nullptr, nullptr, "\"http:\" is not a valid IRI", FC_RDF_DIAGNOSTIC_TEXT},
     };
     static const enum fc_rdf_syntax syntaxes[] = {FC_RDF_TURTLE, FC_RDF_NTRIPLES, FC_RDF_XML,
                                                   FC_RDF_JSON_LD};
@@ -163,7 +165,7 @@ static void one_link_in_all_syntaxes(void **state)
     for (size_t i = 0; i < 4 * sizeof cases / sizeof cases[0]; i++) {
         size_t k = i / 4;
         char *text = with_link(syntaxes[i % 4], cases[k].link), wanted[512];
-        struct fc_rdf_diagnostics odds = {0};
+        struct fc_rdf_diagnostics odds = {};
         struct fc_rdf *rdf = read_as(syntaxes[i % 4], fc_span_str(text), cases[k].base, &odds);
         fc_rdf_snprintf(wanted, sizeof wanted, T "d:title 'T' %s%s%s .",
                         cases[k].is ? "; c:page <" : "", cases[k].is ? cases[k].is : "",
@@ -204,7 +206,7 @@ static void single_values(void **state)
         {FC_RDF_JSON_LD, J "\"d:title\":{\"@value\":\"T\",\"@language\":\"de_DE\"}}",
          "d:title 'T'@de-DE", FC_RDF_DIAGNOSTIC_LANGUAGE, 3, "de-DE"},
         {FC_RDF_JSON_LD, J "\"d:title\":[{\"@value\":null,\"@language\":\"en\"},\"T\"]}",
-         "d:title 'T'", 0, 0, NULL},
+         "d:title 'T'", 0, 0, nullptr},
         /* datatypes */
         {FC_RDF_TURTLE, T "d:date '1'^^<date> .", "d:date '1'", FC_RDF_DIAGNOSTIC_DATATYPE, 3,
          "\"date\""},
@@ -224,10 +226,11 @@ static void single_values(void **state)
         {FC_RDF_TURTLE, T "d:title 'C:\\data' .", "d:title 'C:\\\\data'", FC_RDF_DIAGNOSTIC_TEXT, 3,
          "invalid escape"},
         {FC_RDF_TURTLE, T "d:title \"\"\"say \"\\u0061\"\"\"\" .", "d:title 'say \"a\"'", 0, 0,
-         NULL},
+         nullptr},
         {FC_RDF_TURTLE, T "d:title <https://e/a\\uD800b> .", "d:title <https://e/a%5CuD800b>",
          FC_RDF_DIAGNOSTIC_IRI, 3, "is not a valid IRI"},
-        {FC_RDF_TURTLE, T "d:title '\\uD83D\\uDE00' .", "d:title '\xf0\x9f\x98\x80'", 0, 0, NULL},
+        {FC_RDF_TURTLE, T "d:title '\\uD83D\\uDE00' .", "d:title '\xf0\x9f\x98\x80'", 0, 0,
+         nullptr},
         {FC_RDF_TURTLE, T "d:title 'a\\u0000b', 'T' .", "d:title 'T'", FC_RDF_DIAGNOSTIC_TEXT, 3,
          "zero byte"},
         {FC_RDF_XML, X "<d:title>a <b>b</b><b>c</b></d:title>" X_END, "d:title 'a bc'",
@@ -241,14 +244,14 @@ static void single_values(void **state)
         {FC_RDF_XML, X "<c:page\nr:resource='https://e/?a=1&b=2'/>" X_END,
          "c:page <https://e/?a=1&b=2>", FC_RDF_DIAGNOSTIC_TEXT, 4, "&b"},
         {FC_RDF_XML, X "<d:title><![CDATA[A&B]]></d:title><!-- & -->" X_END, "d:title 'A&B'", 0, 0,
-         NULL},
+         nullptr},
         /* names */
         {FC_RDF_TURTLE, T "\n  dct:title 'T' ; dct:date '1' .", "d:title 'T' ; d:date '1'",
          FC_RDF_DIAGNOSTIC_KNOWN_PREFIX, 4, "\"dct:\" is not declared: read as <http://purl"},
         {FC_RDF_TURTLE, T "x:title 'T' ; d:date '1' .", "d:date '1'", FC_RDF_DIAGNOSTIC_NO_PREFIX,
          3, "\"x:\""},
         {FC_RDF_TURTLE, T "d:title 'T' ; d:license d:a/b=1 .",
-         "d:title 'T' ; d:license <http://purl.org/dc/terms/a/b=1>", 0, 0, NULL},
+         "d:title 'T' ; d:license <http://purl.org/dc/terms/a/b=1>", 0, 0, nullptr},
         {FC_RDF_XML, X "<dct:title>T</dct:title>" X_END, "d:title 'T'",
          FC_RDF_DIAGNOSTIC_KNOWN_PREFIX, 3, "\"dct:\""},
         {FC_RDF_XML, X "<x:a><c:Y/></x:a><d:date>1</d:date>" X_END, "d:date '1'",
@@ -276,7 +279,7 @@ static void single_values(void **state)
         {FC_RDF_JSON_LD, J "\"d:title\":\"T\",\"Titel: alt\":1}", "d:title 'T'",
          FC_RDF_DIAGNOSTIC_KEY, 3, "Titel"},
         {FC_RDF_JSON_LD, J "\"d:title\":[null,\"T\",{\"@value\":null}],\"d:date\":null}",
-         "d:title 'T'", 0, 0, NULL},
+         "d:title 'T'", 0, 0, nullptr},
         {FC_RDF_JSON_LD, J "\"d:title\":\"T\",\"d:date\":{\"@value\":{\"a\":1}}}", "d:title 'T'",
          FC_RDF_DIAGNOSTIC_PLACE, 3, "\"d:date\": expected a scalar value"},
         {FC_RDF_JSON_LD, J "\"d:title\":\"T\",\"@nest\":[{\"d:date\":\"1\"},7]}",
@@ -288,8 +291,8 @@ static void single_values(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         char wanted[512];
-        struct fc_rdf_diagnostics odds = {0};
-        struct fc_rdf *rdf = read_as(cases[i].syntax, fc_span_str(cases[i].text), NULL, &odds);
+        struct fc_rdf_diagnostics odds = {};
+        struct fc_rdf *rdf = read_as(cases[i].syntax, fc_span_str(cases[i].text), nullptr, &odds);
         fc_rdf_snprintf(wanted, sizeof wanted, T "%s .", cases[i].is);
         check_says(cases[i].text, rdf, wanted);
         if (!cases[i].says || cases[i].says[0])
@@ -328,7 +331,7 @@ static void references(void **state)
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct fc_buf out = {0};
+        struct fc_buf out = {};
         fc_iri_resolve(fc_span_str(cases[i][0]), fc_span_str(cases[i][1]), &out);
         if (!fc_span_eq(fc_buf_span(&out), fc_span_str(cases[i][2])))
             fail_msg("%s in %s is %.*s", cases[i][1], cases[i][0], (int)out.len,
@@ -375,7 +378,7 @@ static void documents_that_follow_each_other(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         char text[2048] = "";
-        struct fc_rdf_diagnostics odds = {0};
+        struct fc_rdf_diagnostics odds = {};
 #pragma GCC diagnostic push
 #pragma GCC diagnostic ignored "-Wformat-nonliteral"
         for (int c = 'p'; c <= 'q'; c++) {
@@ -383,7 +386,7 @@ static void documents_that_follow_each_other(void **state)
             fc_rdf_snprintf(text + len, sizeof text - len, cases[i].one, c, c, c);
         }
 #pragma GCC diagnostic pop
-        struct fc_rdf *rdf = read_as(cases[i].syntax, fc_span_str(text), NULL, &odds);
+        struct fc_rdf *rdf = read_as(cases[i].syntax, fc_span_str(text), nullptr, &odds);
         size_t count, nodes = 0;
         unsigned lines = 0;
         const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
@@ -413,16 +416,17 @@ static void nesting_has_a_bound(void **state)
                  {FC_RDF_JSON_LD, "{\"@id\":\"a:a\"", ",\"a:b\":{\"a:c\":1"}};
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct fc_buf text = {0};
-        struct fc_rdf_diagnostics odds = {0};
+        struct fc_buf text = {};
+        struct fc_rdf_diagnostics odds = {};
         struct fc_error fault;
         struct fc_rdf *rdf;
         fc_buf_append(&text, cases[i].head, strlen(cases[i].head));
         for (int k = 0; k < 300000; k++)
             fc_buf_append(&text, cases[i].each, strlen(cases[i].each));
         assert_int_equal(fc_rdf_create(&rdf), FC_OK);
-        assert_int_equal(fc_rdf_read(rdf, cases[i].syntax, fc_buf_span(&text), NULL, &odds, &fault),
-                         FC_E_FORMAT);
+        assert_int_equal(
+            fc_rdf_read(rdf, cases[i].syntax, fc_buf_span(&text), nullptr, &odds, &fault),
+            FC_E_FORMAT);
         assert_true(fault.text[0]);
         fc_rdf_diagnostics_finish(&odds);
         fc_rdf_destroy(rdf);
@@ -437,10 +441,10 @@ static void an_envelope(void **state)
         "<?xml version='1.0'?><s:GetRecordsResponse xmlns:s='http://www.opengis.net/cat/csw/2.0.2'>"
         "<s:SearchStatus timestamp='1'/><s:SearchResults numberOfRecordsMatched='6'>" X
         "<d:title>T</d:title>" X_END "</s:SearchResults></s:GetRecordsResponse>";
-    struct fc_rdf_diagnostics odds = {0};
-    struct fc_rdf *rdf = read_as(FC_RDF_XML, fc_span_str(xml), NULL, &odds);
+    struct fc_rdf_diagnostics odds = {};
+    struct fc_rdf *rdf = read_as(FC_RDF_XML, fc_span_str(xml), nullptr, &odds);
     (void)state;
-    check_told(xml, &odds, 0, 0, NULL);
+    check_told(xml, &odds, 0, 0, nullptr);
     check_says(xml, rdf,
                T "d:title 'T' . [] a <" FC_HYDRA "Collection> ; <" FC_HYDRA "totalItems> '6' .");
     fc_rdf_destroy(rdf);
@@ -451,15 +455,15 @@ static void letters_of_western_europe(void **state)
 {
     static const char xml[] =
         "<?xml version='1.0' encoding='ISO-8859-1'?>" X "<d:title>B\xe4ume \x80</d:title>" X_END;
-    struct fc_rdf_diagnostics odds = {0};
+    struct fc_rdf_diagnostics odds = {};
     struct fc_error fault;
     (void)state;
-    struct fc_rdf *rdf = read_as(FC_RDF_XML, fc_span_str(xml), NULL, &odds);
+    struct fc_rdf *rdf = read_as(FC_RDF_XML, fc_span_str(xml), nullptr, &odds);
     check_says(xml, rdf, T "d:title 'B\xc3\xa4ume \xe2\x82\xac' .");
     fc_rdf_destroy(rdf);
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
     assert_int_equal(
-        fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(T "d:title 'B\xe4' ."), NULL, &odds, &fault),
+        fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(T "d:title 'B\xe4' ."), nullptr, &odds, &fault),
         FC_E_FORMAT);
     assert_non_null(strstr(fault.text, "not UTF-8"));
     fc_rdf_diagnostics_finish(&odds);
@@ -475,22 +479,22 @@ static void units_of_two_bytes(void **state)
     (void)state;
     for (unsigned i = 0; i < 6; i++) { /* two orders, three beginnings */
         const char *text = i / 2 == 2 ? turtle : says;
-        struct fc_buf wide = {0};
-        struct fc_rdf_diagnostics odds = {0};
+        struct fc_buf wide = {};
+        struct fc_rdf_diagnostics odds = {};
         if (i / 2 > 0)
             fc_buf_append(&wide, i % 2 ? "\xfe\xff" : "\xff\xfe", 2);
         for (const char *c = text; *c; c++) {
             const char unit[3] = {0, *c, 0};
             fc_buf_append(&wide, i % 2 ? unit : unit + 1, 2);
         }
-        struct fc_rdf *rdf =
-            read_as(text == turtle ? FC_RDF_TURTLE : FC_RDF_XML, fc_buf_span(&wide), NULL, &odds);
+        struct fc_rdf *rdf = read_as(text == turtle ? FC_RDF_TURTLE : FC_RDF_XML,
+                                     fc_buf_span(&wide), nullptr, &odds);
         check_says(text, rdf, turtle);
-        check_told(text, &odds, 0, 0, NULL);
+        check_told(text, &odds, 0, 0, nullptr);
         fc_rdf_destroy(rdf);
         fc_buf_finish(&wide);
     }
-    struct fc_rdf *rdf = read_as(FC_RDF_XML, fc_span_str(says), NULL, NULL);
+    struct fc_rdf *rdf = read_as(FC_RDF_XML, fc_span_str(says), nullptr, nullptr);
     check_says(says, rdf, turtle);
     fc_rdf_destroy(rdf);
 }
@@ -501,8 +505,8 @@ static void utf8_may_follow_latin1(void **state)
     static const char xml[] =
         "<?xml version='1.0' encoding='ISO-8859-1'?>" X "<d:title>B\xe4ume</d:title>" X_END
         "<?xml version='1.0' encoding='UTF-8'?>" X "<d:title>Wälder</d:title>" X_END;
-    struct fc_rdf_diagnostics diagnostics = {0};
-    struct fc_rdf *rdf = read_as(FC_RDF_XML, fc_span_str(xml), NULL, &diagnostics);
+    struct fc_rdf_diagnostics diagnostics = {};
+    struct fc_rdf *rdf = read_as(FC_RDF_XML, fc_span_str(xml), nullptr, &diagnostics);
     check_says(xml, rdf, T "d:title 'Bäume', 'Wälder' .");
     fc_rdf_diagnostics_finish(&diagnostics);
     fc_rdf_destroy(rdf);
@@ -512,8 +516,8 @@ static void brackets_end_a_language_tag(void **state)
 {
     (void)state;
     static const char trig[] = "{<urn:a> <urn:b> ('x'@en[] 'y'@en()), 'z'@en}";
-    struct fc_rdf_diagnostics diagnostics = {0};
-    struct fc_rdf *rdf = read_as(FC_RDF_TRIG, fc_span_str(trig), NULL, &diagnostics);
+    struct fc_rdf_diagnostics diagnostics = {};
+    struct fc_rdf *rdf = read_as(FC_RDF_TRIG, fc_span_str(trig), nullptr, &diagnostics);
     assert_false(fc_rdf_diagnostics_any(&diagnostics));
     fc_rdf_diagnostics_finish(&diagnostics);
     fc_rdf_destroy(rdf);
@@ -525,8 +529,8 @@ static void latin1_may_have_a_stylesheet(void **state)
     static const char xml[] =
         "<?xml version='1.0' encoding='ISO-8859-1'?>"
         "<?xml-stylesheet href='a.xsl'?>" X "<d:title>B\xe4ume</d:title>" X_END;
-    struct fc_rdf_diagnostics odds = {0};
-    struct fc_rdf *rdf = read_as(FC_RDF_XML, fc_span_str(xml), NULL, &odds);
+    struct fc_rdf_diagnostics odds = {};
+    struct fc_rdf *rdf = read_as(FC_RDF_XML, fc_span_str(xml), nullptr, &odds);
     check_says(xml, rdf, T "d:title 'Bäume' .");
     fc_rdf_diagnostics_finish(&odds);
     fc_rdf_destroy(rdf);
@@ -536,12 +540,12 @@ static void xml_properties_may_end_in_any_letter(void **state)
 {
     (void)state;
     static const char turtle[] = T "<http://e/café> 'x'; <http://e/1名前> 'y' .";
-    struct fc_buf xml = {0};
-    struct fc_rdf *rdf = read_as(FC_RDF_TURTLE, fc_span_str(turtle), NULL, NULL);
+    struct fc_buf xml = {};
+    struct fc_rdf *rdf = read_as(FC_RDF_TURTLE, fc_span_str(turtle), nullptr, nullptr);
     assert_int_equal(fc_rdf_xml_open(&xml), FC_OK);
     assert_int_equal(fc_rdf_xml_nodes(rdf, 0, &xml), FC_OK);
     fc_buf_append(&xml, FC_RDF_XML_CLOSE, strlen(FC_RDF_XML_CLOSE));
-    struct fc_rdf *again = read_as(FC_RDF_XML, fc_buf_span(&xml), NULL, NULL);
+    struct fc_rdf *again = read_as(FC_RDF_XML, fc_buf_span(&xml), nullptr, nullptr);
     check_says(turtle, again, turtle);
     fc_rdf_destroy(again);
     fc_rdf_destroy(rdf);
@@ -565,5 +569,5 @@ int main(void)
         cmocka_unit_test(latin1_may_have_a_stylesheet),
         cmocka_unit_test(xml_properties_may_end_in_any_letter),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -84,13 +84,14 @@ static enum fc_err read_text(struct fc_ld *ld, struct seen *seen, struct fc_span
     const struct fc_ld_items *items;
     seen->text = text;
     seen->said[0] = seen->told[0] = '\0';
-    enum fc_err err = fc_ld_expand(ld, text, NULL, &items);
+    enum fc_err err = fc_ld_expand(ld, text, nullptr, &items);
     return err == FC_OK ? fc_ld_to_rdf(ld, items, take, seen) : err;
 }
 
 static struct fc_ld *reader(struct seen *seen, bool lenient)
 {
-    const struct fc_ld_options options = {.ctx = seen, .load = load, .odd = lenient ? tell : NULL};
+    const struct fc_ld_options options = {
+        .ctx = seen, .load = load, .odd = lenient ? tell : nullptr};
     struct fc_ld *ld;
     assert_int_equal(fc_ld_create(&options, &ld), FC_OK);
     return ld;
@@ -307,7 +308,7 @@ static void costly_texts_are_read_or_refused(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
         struct seen seen = {.loaded = 0};
-        struct fc_buf text = {0};
+        struct fc_buf text = {};
         struct fc_ld *ld = reader(&seen, true);
         texts[i].write(&text);
         enum fc_err err = read_text(ld, &seen, fc_buf_span(&text));
@@ -326,7 +327,7 @@ static void costly_texts_are_read_or_refused(void **state)
 static void protected_terms_ignore_member_order(void **state)
 {
     (void)state;
-    struct seen seen = {0};
+    struct seen seen = {};
     struct fc_ld *ld = reader(&seen, false);
     const char *same = REDEFINED("\"b\":\"u:b\",\"a\":\"u:a\"");
     const char *other = REDEFINED("\"b\":\"u:a\",\"a\":\"u:b\"");
@@ -344,5 +345,5 @@ int main(void)
         cmocka_unit_test(costly_texts_are_read_or_refused),
         cmocka_unit_test(protected_terms_ignore_member_order),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -84,11 +84,11 @@ static void compacted(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         const struct fc_ld_options options = {.mode_1_0 = false};
-        struct fc_buf out = {0}, wanted = {0};
+        struct fc_buf out = {}, wanted = {};
         const struct fc_ld_items *items;
         struct fc_ld *ld;
         assert_int_equal(fc_ld_create(&options, &ld), FC_OK);
-        enum fc_err err = fc_ld_expand(ld, fc_span_str(rows[i].text), NULL, &items);
+        enum fc_err err = fc_ld_expand(ld, fc_span_str(rows[i].text), nullptr, &items);
         if (err == FC_OK)
             err = fc_ld_compact(ld, items, fc_span_str(rows[i].context), &out);
         const char *const parts[] = {"{\"@context\":", rows[i].context, rows[i].is[0] ? "," : "",
@@ -109,12 +109,12 @@ static void compacted(void **state)
 static void an_iri_that_no_text_would_say(void **state)
 {
     const struct fc_ld_options options = {.mode_1_0 = false};
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     const struct fc_ld_items *items;
     struct fc_ld *ld;
     (void)state;
     assert_int_equal(fc_ld_create(&options, &ld), FC_OK);
-    assert_int_equal(fc_ld_expand(ld, fc_span_str("{\"@id\":\"w:a\",\"u:a\":1}"), NULL, &items),
+    assert_int_equal(fc_ld_expand(ld, fc_span_str("{\"@id\":\"w:a\",\"u:a\":1}"), nullptr, &items),
                      FC_OK);
     assert_int_equal(fc_ld_compact(ld, items, fc_span_str("{\"w\":\"u:w#\"}"), &out), FC_E_FORMAT);
     assert_int_equal(fc_ld_fault(ld)->code, FC_LD_IRI_CONFUSED);
@@ -125,14 +125,14 @@ static void an_iri_that_no_text_would_say(void **state)
 static void an_absent_context_is_not_written(void **state)
 {
     (void)state;
-    const struct fc_ld_options options = {0};
+    const struct fc_ld_options options = {};
     const struct fc_span text = fc_span_str("{\"u:a\":1}");
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     const struct fc_ld_items *items;
     struct fc_ld *ld;
     assert_int_equal(fc_ld_create(&options, &ld), FC_OK);
-    assert_int_equal(fc_ld_expand(ld, text, NULL, &items), FC_OK);
-    assert_int_equal(fc_ld_compact(ld, items, fc_span(NULL, 0), &out), FC_OK);
+    assert_int_equal(fc_ld_expand(ld, text, nullptr, &items), FC_OK);
+    assert_int_equal(fc_ld_compact(ld, items, fc_span(nullptr, 0), &out), FC_OK);
     assert_true(fc_span_eq(fc_buf_span(&out), text));
     fc_buf_finish(&out);
     fc_ld_destroy(ld);
@@ -145,5 +145,5 @@ int main(void)
         cmocka_unit_test(an_iri_that_no_text_would_say),
         cmocka_unit_test(an_absent_context_is_not_written),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -46,7 +46,7 @@ static enum fc_err load(void *ctx, struct fc_span address, struct fc_buf *text)
 /* `head`, 3,000 nodes of all kinds, `tail`. */
 static struct fc_buf make(const char *head, const char *tail)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     fc_buf_append(&text, head, strlen(head));
     for (unsigned i = 0; i < 3000; i++) {
         char node[400];
@@ -101,9 +101,9 @@ static void parts_say_what_the_whole_does(void **state)
         struct told whole = {{0}, 0}, parts = {{0}, 0};
         struct fc_ld *ld = reader();
         const struct fc_ld_items *items;
-        assert_int_equal(fc_ld_expand(ld, fc_buf_span(&text), NULL, &items), FC_OK);
+        assert_int_equal(fc_ld_expand(ld, fc_buf_span(&text), nullptr, &items), FC_OK);
         assert_int_equal(fc_ld_to_rdf(ld, items, take, &whole), FC_OK);
-        assert_int_equal(read_parts(ld, fc_buf_span(&text), NULL, &parts), FC_OK);
+        assert_int_equal(read_parts(ld, fc_buf_span(&text), nullptr, &parts), FC_OK);
         assert_int_equal(parts.parts > 1, rows[i].parts);
         assert_true(whole.said.len > 0 || rows[i].head[0] == '[');
         if (!fc_span_eq(fc_buf_span(&whole.said), fc_buf_span(&parts.said)))
@@ -124,7 +124,7 @@ static void faults_stand_where_they_are(void **state)
         struct fc_buf text = make("{\"@context\":" CONTEXT ",\"@graph\":[", tails[i]);
         struct told told = {{0}, 0};
         struct fc_ld *ld = reader();
-        assert_int_equal(read_parts(ld, fc_buf_span(&text), NULL, &told), FC_E_FORMAT);
+        assert_int_equal(read_parts(ld, fc_buf_span(&text), nullptr, &told), FC_E_FORMAT);
         assert_int_equal(fc_ld_fault(ld)->line, i < 2 ? 6001 : 6000);
         assert_true(fc_ld_fault(ld)->text[0]);
         fc_ld_destroy(ld);
@@ -155,5 +155,5 @@ int main(void)
         cmocka_unit_test(faults_stand_where_they_are),
         cmocka_unit_test(what_follows_is_left),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

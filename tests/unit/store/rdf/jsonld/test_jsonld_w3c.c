@@ -107,10 +107,10 @@ static int by_text(const void *a, const void *b)
 /* Each line once. */
 static char *set_of(const char *quads)
 {
-    char *lines[4096], *copy = strdup(quads), *all = NULL, *rest;
+    char *lines[4096], *copy = strdup(quads), *all = nullptr, *rest;
     size_t count = 0, len;
     FILE *out = open_memstream(&all, &len);
-    for (char *line = strtok_r(copy, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
+    for (char *line = strtok_r(copy, "\n", &rest); line; line = strtok_r(nullptr, "\n", &rest)) {
         assert_true(count < sizeof lines / sizeof lines[0]);
         lines[count++] = line;
     }
@@ -126,7 +126,7 @@ static char *set_of(const char *quads)
 /* A quad is a node with four properties, so that two sets of quads are compared as graphs are. */
 static char *canonical(const char *given)
 {
-    char *turtle = NULL, *text = NULL, *quads = set_of(given);
+    char *turtle = nullptr, *text = nullptr, *quads = set_of(given);
     size_t len = 0;
     struct fc_rdf *rdf;
     struct fc_error fault;
@@ -143,13 +143,13 @@ static char *canonical(const char *given)
     }
     (void)fclose(out);
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
-    if (fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span(turtle, len), NULL, NULL, &fault) != FC_OK)
+    if (fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span(turtle, len), nullptr, nullptr, &fault) != FC_OK)
         fail_msg("%s\n%u: %s", turtle, fault.line, fault.text);
     fc_rdf_sort(rdf);
     out = open_memstream(&text, &len);
     struct fc_json *json = fc_json_create();
-    fc_json_array(json, NULL);
-    assert_int_equal(fc_rdf_json_nodes(json, rdf, FC_RDF_NONE, "b", NULL), FC_OK);
+    fc_json_array(json, nullptr);
+    assert_int_equal(fc_rdf_json_nodes(json, rdf, FC_RDF_NONE, "b", nullptr), FC_OK);
     fc_json_end(json);
     assert_int_equal(fc_json_print(json, out, false), FC_OK);
     fc_json_destroy(json);
@@ -191,18 +191,18 @@ static const char *judge(const struct fc_json_value *test, enum fc_err err,
                          const struct fc_ld_fault *fault, const char *quads, char said[SAID_BYTES])
 {
     const char *code = fc_json_get_text(test, "expectErrorCode");
-    struct fc_buf wanted = {0};
+    struct fc_buf wanted = {};
     (void)snprintf(said, SAID_BYTES, "%u:%u %s: %s", fault->line, fault->column,
                    fc_ld_code_text(fault->code), fault->text);
     if (has_type(test, "jld:NegativeEvaluationTest")) {
         if (err == FC_OK)
             return "is no fault";
-        return code && strcmp(fc_ld_code_text(fault->code), code) != 0 ? code : NULL;
+        return code && strcmp(fc_ld_code_text(fault->code), code) != 0 ? code : nullptr;
     }
     if (err != FC_OK)
         return "is a fault";
     if (has_type(test, "jld:PositiveSyntaxTest"))
-        return NULL;
+        return nullptr;
     assert_true(read_file(fc_json_get_text(test, "expect"), &wanted));
     fc_buf_append(&wanted, "\n", 2);
     char *is = canonical(quads), *should = canonical((const char *)wanted.data);
@@ -211,7 +211,7 @@ static const char *judge(const struct fc_json_value *test, enum fc_err err,
     free(is);
     free(should);
     fc_buf_finish(&wanted);
-    return same ? NULL : "says something else";
+    return same ? nullptr : "says something else";
 }
 
 /* `straight`: without an expanded form between. */
@@ -222,10 +222,10 @@ static enum fc_err say_all(struct fc_ld *ld, struct fc_span text, bool straight,
     bool more = true;
     enum fc_err err = FC_OK;
     if (!straight) {
-        err = fc_ld_expand(ld, text, NULL, &items);
+        err = fc_ld_expand(ld, text, nullptr, &items);
         return err == FC_OK ? fc_ld_to_rdf(ld, items, write_statement, writing) : err;
     }
-    for (fc_ld_open(ld, text, NULL); err == FC_OK && more;)
+    for (fc_ld_open(ld, text, nullptr); err == FC_OK && more;)
         err = fc_ld_next(ld, write_statement, writing, &more);
     return err;
 }
@@ -235,8 +235,8 @@ static bool passes(struct suite *suite, const struct fc_json_value *test, bool s
     const struct fc_json_value *option = fc_json_get(test, "option");
     const char *input = fc_json_get_text(test, "input"), *context;
     const char *mode = text_of(option, "processingMode", text_of(option, "specVersion", ""));
-    char base[512], said[SAID_BYTES], *quads = NULL;
-    struct fc_buf text = {0}, given = {0};
+    char base[512], said[SAID_BYTES], *quads = nullptr;
+    struct fc_buf text = {}, given = {};
     size_t len = 0;
     struct fc_ld *ld;
     struct writing writing = {open_memstream(&quads, &len),
@@ -300,9 +300,9 @@ static bool comes_in(struct suite *suite, const struct fc_json_value *test)
 {
     const struct fc_json_value *option = fc_json_get(test, "option");
     const char *mode = text_of(option, "processingMode", text_of(option, "specVersion", ""));
-    char base[512], said[SAID_BYTES], *quads = NULL;
-    struct fc_buf text = {0};
-    struct fc_error fault = {0};
+    char base[512], said[SAID_BYTES], *quads = nullptr;
+    struct fc_buf text = {};
+    struct fc_error fault = {};
     struct fc_rdf *rdf;
     size_t len;
     if (strcmp(mode, "json-ld-1.0") == 0 || fc_json_get(option, "expandContext") ||
@@ -312,12 +312,12 @@ static bool comes_in(struct suite *suite, const struct fc_json_value *test)
     assert_true(read_file(fc_json_get_text(test, "input"), &text));
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
     enum fc_err err = fc_rdf_read(rdf, FC_RDF_JSON_LD, fc_buf_span(&text),
-                                  text_of(option, "base", base), NULL, &fault);
+                                  text_of(option, "base", base), nullptr, &fault);
     FILE *out = open_memstream(&quads, &len);
     write_graph(out, rdf);
     (void)fclose(out);
     const struct fc_ld_fault as = {.line = fault.line, .column = fault.column};
-    const char *wrong = NULL;
+    const char *wrong = nullptr;
     if (!strstr(fault.text, "are never fetched") && !strstr(fault.text, "zero byte") &&
         (err == FC_OK || !has_type(test, "jld:NegativeEvaluationTest")))
         wrong = judge(test, err, &as, quads, said);
@@ -333,10 +333,10 @@ static bool comes_in(struct suite *suite, const struct fc_json_value *test)
 /* The context that a document begins with, as JSON; else one that changes nothing. */
 static void own_context(struct fc_span text, struct fc_buf *context)
 {
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     const struct fc_json_view *document, *own;
     struct fc_error fault;
-    assert_int_equal(fc_json_view_read(&arena, text, NULL, &document, &fault), FC_OK);
+    assert_int_equal(fc_json_view_read(&arena, text, nullptr, &document, &fault), FC_OK);
     own = fc_json_view_get(document, "@context");
     fc_buf_append(context, "{\"@context\":", 12);
     if (own)
@@ -356,7 +356,7 @@ static bool comes_back(struct suite *suite, const struct fc_json_value *test)
     const struct fc_json_value *option = fc_json_get(test, "option");
     const char *mode = text_of(option, "processingMode", text_of(option, "specVersion", ""));
     char base[512];
-    struct fc_buf text = {0}, contexts[2] = {{0}};
+    struct fc_buf text = {}, contexts[2] = {{0}};
     bool same = true;
     if (has_type(test, "jld:NegativeEvaluationTest") || strcmp(mode, "json-ld-1.0") == 0 ||
         fc_json_get(option, "expandContext"))
@@ -375,17 +375,17 @@ static bool comes_back(struct suite *suite, const struct fc_json_value *test)
     for (size_t i = 0; i < 2; i++) {
         struct fc_ld *ld;
         const struct fc_ld_items *items;
-        struct fc_buf compacted = {0};
-        char *quads[2] = {0};
+        struct fc_buf compacted = {};
+        char *quads[2] = {};
         size_t len;
         struct writing before = {open_memstream(&quads[0], &len), false};
         struct writing after = {open_memstream(&quads[1], &len), false};
         assert_int_equal(fc_ld_create(&options, &ld), FC_OK);
-        assert_int_equal(fc_ld_expand(ld, fc_buf_span(&text), NULL, &items), FC_OK);
+        assert_int_equal(fc_ld_expand(ld, fc_buf_span(&text), nullptr, &items), FC_OK);
         assert_int_equal(fc_ld_to_rdf(ld, items, write_statement, &before), FC_OK);
         enum fc_err err = fc_ld_compact(ld, items, fc_buf_span(&contexts[i]), &compacted);
         if (err == FC_OK)
-            err = fc_ld_expand(ld, fc_buf_span(&compacted), NULL, &items);
+            err = fc_ld_expand(ld, fc_buf_span(&compacted), nullptr, &items);
         if (err == FC_OK)
             err = fc_ld_to_rdf(ld, items, write_statement, &after);
         (void)fclose(before.out);
@@ -412,11 +412,11 @@ static bool comes_back(struct suite *suite, const struct fc_json_value *test)
 
 static void run_all(bool (*good)(struct suite *suite, const struct fc_json_value *test))
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     struct fc_json_value *manifest;
     size_t failed = 0;
     assert_true(read_file("toRdf-manifest.jsonld", &text));
-    assert_int_equal(fc_json_parse(fc_buf_span(&text), &manifest, NULL), FC_OK);
+    assert_int_equal(fc_json_parse(fc_buf_span(&text), &manifest, nullptr), FC_OK);
     const struct fc_json_value *tests = fc_json_get(manifest, "sequence");
     struct suite suite = {.base = fc_json_get_text(manifest, "baseIri")};
     for (size_t i = 0; i < fc_json_count(tests); i++)
@@ -460,5 +460,5 @@ int main(void)
         cmocka_unit_test(all_syntaxes_are_read_alike),
         cmocka_unit_test(compacted_they_say_the_same),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

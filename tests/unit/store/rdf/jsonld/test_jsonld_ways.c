@@ -130,15 +130,15 @@ static struct sum read_text(const char *text, bool straight)
 {
     const struct fc_ld_options options = {.load = load, .base = fc_span_str(E)};
     const struct fc_ld_items *items;
-    struct sum sum = {0};
+    struct sum sum = {};
     struct fc_ld *ld;
     bool more = straight;
     assert_int_equal(fc_ld_create(&options, &ld), FC_OK);
-    enum fc_err err = straight ? FC_OK : fc_ld_expand(ld, fc_span_str(text), NULL, &items);
+    enum fc_err err = straight ? FC_OK : fc_ld_expand(ld, fc_span_str(text), nullptr, &items);
     if (err == FC_OK && !straight)
         err = fc_ld_to_rdf(ld, items, take, &sum);
     if (straight)
-        fc_ld_open(ld, fc_span_str(text), NULL);
+        fc_ld_open(ld, fc_span_str(text), nullptr);
     while (err == FC_OK && more)
         err = fc_ld_next(ld, take, &sum, &more);
     if (err != FC_OK)
@@ -175,7 +175,7 @@ static void all_ways_say_the_same(void **state)
         for (unsigned i = 0; i < count; i++)
             statements[i] = (struct statement){(enum object)next(&seed, OBJECTS), next(&seed, 4),
                                                1 + next(&seed, 100)};
-        write_text(statements, count, NULL, plain, sizeof plain);
+        write_text(statements, count, nullptr, plain, sizeof plain);
         write_text(statements, count, &seed, other, sizeof other);
         struct sum is = read_text(other, round % 2), wanted = read_text(plain, false);
         if (wanted.count != count || is.count != count || is.value != wanted.value)
@@ -187,5 +187,5 @@ static void all_ways_say_the_same(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(all_ways_say_the_same)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -21,10 +21,10 @@
 static void says_value(enum fc_rdf_syntax syntax, const char *text, const char *wanted)
 {
     struct fc_rdf *rdf;
-    struct fc_error fault = {0};
+    struct fc_error fault = {};
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
-    if (fc_rdf_read(rdf, syntax, fc_span_str(text), "https://b.example/dir/file", NULL, &fault) !=
-        FC_OK) {
+    if (fc_rdf_read(rdf, syntax, fc_span_str(text), "https://b.example/dir/file", nullptr,
+                    &fault) != FC_OK) {
         fail_msg("%s\n%u: %s", text, fault.line, fault.text);
     }
     fc_rdf_sort(rdf);
@@ -120,10 +120,10 @@ static void mistakes_are_told_with_their_place(void **state)
     };
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         struct fc_rdf *rdf;
-        struct fc_error fault = {0};
+        struct fc_error fault = {};
         assert_int_equal(fc_rdf_create(&rdf), FC_OK);
-        enum fc_err err =
-            fc_rdf_read(rdf, rows[i].syntax, fc_span_str(rows[i].text), "https://b/", NULL, &fault);
+        enum fc_err err = fc_rdf_read(rdf, rows[i].syntax, fc_span_str(rows[i].text), "https://b/",
+                                      nullptr, &fault);
         if (err != FC_E_FORMAT || fault.line != rows[i].line || !fault.text[0] ||
             !strstr(fault.text, rows[i].says)) {
             fail_msg("%s\n%d, line %u: %s", rows[i].text, err, fault.line, fault.text);
@@ -177,5 +177,5 @@ int main(void)
         cmocka_unit_test(a_file_says_what_it_is),
         cmocka_unit_test(a_prefix_may_begin_with_a_keyword),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -43,21 +43,21 @@ static const struct {
 /* Reads a document and writes it again. */
 static enum fc_err there_and_back(size_t at, struct fc_buf *out)
 {
-    struct fc_rdf *rdf = NULL;
-    struct fc_rdf_diagnostics odds = {0};
-    struct fc_error fault = {0};
-    struct fc_json *json = NULL;
-    uint32_t *labels = NULL;
+    struct fc_rdf *rdf = nullptr;
+    struct fc_rdf_diagnostics odds = {};
+    struct fc_error fault = {};
+    struct fc_json *json = nullptr;
+    uint32_t *labels = nullptr;
     enum fc_err err = fc_rdf_create(&rdf);
     if (err == FC_OK) {
-        err = fc_rdf_read(rdf, documents[at].syntax, fc_span_str(documents[at].text), NULL, &odds,
-                          &fault);
+        err = fc_rdf_read(rdf, documents[at].syntax, fc_span_str(documents[at].text), nullptr,
+                          &odds, &fault);
     }
     if (err == FC_OK) {
         fc_rdf_sort(rdf);
         json = fc_json_create();
-        fc_json_array(json, NULL);
-        err = fc_rdf_json_nodes(json, rdf, FC_RDF_NONE, "b", NULL);
+        fc_json_array(json, nullptr);
+        err = fc_rdf_json_nodes(json, rdf, FC_RDF_NONE, "b", nullptr);
     }
     if (err == FC_OK)
         err = fc_json_write(json, out);
@@ -74,11 +74,11 @@ static void every_allocation(void **state)
 {
     (void)state;
     for (size_t i = 0; i < sizeof documents / sizeof documents[0]; i++) {
-        struct fc_buf whole = {0};
+        struct fc_buf whole = {};
         assert_int_equal(there_and_back(i, &whole), FC_OK);
         uint64_t at = 0;
         for (int failed = 1; failed; at++) {
-            struct fc_buf out = {0};
+            struct fc_buf out = {};
             nomem_fail(at);
             enum fc_err err = there_and_back(i, &out);
             failed = nomem_stop();
@@ -97,5 +97,5 @@ static void every_allocation(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(every_allocation)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -17,14 +17,14 @@ static char *read_as(enum fc_rdf_syntax syntax, const char *text, bool written)
 {
     struct fc_rdf *rdf;
     struct fc_error fault;
-    struct fc_rdf_diagnostics odds = {0};
-    struct fc_buf out = {0};
+    struct fc_rdf_diagnostics odds = {};
+    struct fc_buf out = {};
     char said[256];
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
-    if (fc_rdf_read(rdf, syntax, fc_span_str(text), "https://e/", written ? &odds : NULL, &fault) ==
-        FC_OK) {
+    if (fc_rdf_read(rdf, syntax, fc_span_str(text), "https://e/", written ? &odds : nullptr,
+                    &fault) == FC_OK) {
         fc_rdf_sort(rdf);
-        assert_int_equal(fc_canon(rdf, FC_CANON_SHA256, FC_CANON_WORK, &out, NULL), FC_OK);
+        assert_int_equal(fc_canon(rdf, FC_CANON_SHA256, FC_CANON_WORK, &out, nullptr), FC_OK);
     } else {
         fc_rdf_snprintf(said, sizeof said, "%u: %s", fault.line, fault.text);
         fc_buf_append(&out, said, strlen(said));
@@ -96,5 +96,5 @@ int main(void)
         cmocka_unit_test(graphs),
         cmocka_unit_test(graphs_as_they_are_written),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -24,21 +24,21 @@ static inline const char *component_parameter(enum fc_shacl_component component)
     return parameters[component];
 }
 
-__attribute__((unused)) static struct fc_rdf *read_turtle(struct fc_span text, const char *base)
+[[maybe_unused]] static struct fc_rdf *read_turtle(struct fc_span text, const char *base)
 {
     struct fc_rdf *rdf;
-    struct fc_error fault = {0};
+    struct fc_error fault = {};
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
-    if (fc_rdf_read(rdf, FC_RDF_TURTLE, text, base, NULL, &fault) != FC_OK)
+    if (fc_rdf_read(rdf, FC_RDF_TURTLE, text, base, nullptr, &fault) != FC_OK)
         fail_msg("%s:%u: %s", base, fault.line, fault.text);
     fc_rdf_sort(rdf);
     return rdf;
 }
 
 /* Turtle with the prefixes :, sh:, rdf:, rdfs: and xsd:. */
-__attribute__((unused)) static struct fc_rdf *graph_of(const char *turtle)
+[[maybe_unused]] static struct fc_rdf *graph_of(const char *turtle)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     fc_buf_text(&text, "@prefix : <" EX "> . @prefix sh: <" FC_SHACL_NS "> . @prefix xsd: <" FC_XSD
                        "> . @prefix rdf: <" FC_RDF_NS "> ."
                        "@prefix rdfs: <http://www.w3.org/2000/01/rdf-schema#> .\n");
@@ -57,8 +57,8 @@ struct shacl_case {
 };
 
 /* Takes the graphs. */
-__attribute__((unused)) static struct shacl_case case_compile(struct fc_rdf *graph,
-                                                              struct fc_rdf *background)
+[[maybe_unused]] static struct shacl_case case_compile(struct fc_rdf *graph,
+                                                       struct fc_rdf *background)
 {
     struct shacl_case c = {.graph = graph, .background = background};
     assert_int_equal(fc_shacl_compile(graph, background, &c.shapes), FC_OK);
@@ -67,8 +67,8 @@ __attribute__((unused)) static struct shacl_case case_compile(struct fc_rdf *gra
 }
 
 /* Takes the data, which may be that of the last call. */
-__attribute__((unused)) static void case_validate(struct shacl_case *c, struct fc_rdf *data,
-                                                  const struct fc_shacl_options *options)
+[[maybe_unused]] static void case_validate(struct shacl_case *c, struct fc_rdf *data,
+                                           const struct fc_shacl_options *options)
 {
     if (data != c->data)
         fc_rdf_destroy(c->data);
@@ -76,7 +76,7 @@ __attribute__((unused)) static void case_validate(struct shacl_case *c, struct f
     assert_int_equal(fc_shacl_validate(c->validator, data, options, &c->report), FC_OK);
 }
 
-__attribute__((unused)) static void case_finish(struct shacl_case *c)
+[[maybe_unused]] static void case_finish(struct shacl_case *c)
 {
     fc_shacl_validator_destroy(c->validator);
     fc_shacl_shapes_destroy(c->shapes);
@@ -86,7 +86,7 @@ __attribute__((unused)) static void case_finish(struct shacl_case *c)
     fc_buf_finish(&c->text);
 }
 
-__attribute__((unused)) static void put_short(struct fc_buf *out, struct fc_rdf_term term)
+[[maybe_unused]] static void put_short(struct fc_buf *out, struct fc_rdf_term term)
 {
     size_t skipped = fc_span_begins(term.text, fc_span_str(EX)) ? strlen(EX) : 0;
     fc_buf_put(out, term.kind == FC_RDF_BLANK
@@ -94,9 +94,8 @@ __attribute__((unused)) static void put_short(struct fc_buf *out, struct fc_rdf_
                         : fc_span(term.text.data + skipped, term.text.len - skipped));
 }
 
-__attribute__((unused)) static void put_results(struct fc_buf *out,
-                                                const struct fc_shacl_result *results, size_t count,
-                                                bool details)
+[[maybe_unused]] static void put_results(struct fc_buf *out, const struct fc_shacl_result *results,
+                                         size_t count, bool details)
 {
     for (const struct fc_shacl_result *r = results; count > 0; r++, count--) {
         put_short(out, r->focus);
@@ -116,7 +115,7 @@ __attribute__((unused)) static void put_results(struct fc_buf *out,
 }
 
 /* The last report as "focus parameter value, ...", valid until the next call. */
-__attribute__((unused)) static const char *case_results(struct shacl_case *c, bool details)
+[[maybe_unused]] static const char *case_results(struct shacl_case *c, bool details)
 {
     fc_buf_clear(&c->text);
     put_results(&c->text, c->report.results, c->report.result_count, details);

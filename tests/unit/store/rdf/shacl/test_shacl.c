@@ -7,8 +7,8 @@
 
 static void expect(const char *shapes, const char *data, const char *results)
 {
-    struct shacl_case c = case_compile(graph_of(shapes), NULL);
-    case_validate(&c, graph_of(data), NULL);
+    struct shacl_case c = case_compile(graph_of(shapes), nullptr);
+    case_validate(&c, graph_of(data), nullptr);
     if (strcmp(case_results(&c, false), results) != 0)
         fail_msg("%s\ngave \"%s\", not \"%s\"", shapes, case_results(&c, false), results);
     assert_int_equal(c.report.outcome, *results ? FC_SHACL_FAILS : FC_SHACL_CONFORMS);
@@ -93,11 +93,11 @@ static void paths_reach_their_values_and_are_written_as_in_sparql(void **state)
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         char shapes[256];
         snprintf(shapes, sizeof shapes, ":S sh:targetNode :a; sh:in (); sh:path %s .", rows[i][0]);
-        struct shacl_case c = case_compile(graph_of(shapes), NULL);
+        struct shacl_case c = case_compile(graph_of(shapes), nullptr);
         case_validate(&c,
                       graph_of(":a rdf:first :b. :b rdf:first :c; rdf:rest :x. "
                                ":c rdf:first :a. :y rdf:rest :c."),
-                      NULL);
+                      nullptr);
         assert_string_equal(case_results(&c, false), rows[i][2]);
         fc_buf_clear(&c.text);
         fc_shacl_path_put(&c.text, c.report.results[0].path);
@@ -113,7 +113,7 @@ static void results_have_details_messages_and_counts(void **state)
         case_compile(graph_of(":S sh:targetNode :a; sh:path :p; sh:node :T; sh:severity sh:Warning;"
                               "   sh:message 'a'@de, 'b'@en, 'c'@pl-PL. "
                               ":T sh:or ([sh:datatype xsd:date] [sh:path :q; sh:minCount 1])."),
-                     NULL);
+                     nullptr);
     (void)state;
     case_validate(&c, graph_of(":a :p :b, :c."), &(struct fc_shacl_options){.results_max = 1});
     assert_string_equal(case_results(&c, true), "a node b (b or b (b datatype b, b minCount))");
@@ -125,7 +125,7 @@ static void results_have_details_messages_and_counts(void **state)
     assert_string_equal(fc_shacl_text(result->shape->messages, "fr"), "b");
     case_validate(&c, c.data, &(struct fc_shacl_options){.no_details = true});
     assert_string_equal(case_results(&c, true), "a node b, a node c");
-    case_validate(&c, graph_of(":z :p :b."), NULL);
+    case_validate(&c, graph_of(":z :p :b."), nullptr);
     assert_int_equal(c.report.outcome, FC_SHACL_CONFORMS);
     case_finish(&c);
 }
@@ -135,7 +135,8 @@ static void slices_add_up_to_the_whole_report(void **state)
     static const char *const slices[] = {"a in a, a minLength a, b in b, b minLength b",
                                          "c in c, c minLength c"};
     struct shacl_case c = case_compile(
-        graph_of(":S sh:targetClass :C; sh:in (). :T sh:targetClass :C; sh:minLength 99."), NULL);
+        graph_of(":S sh:targetClass :C; sh:in (). :T sh:targetClass :C; sh:minLength 99."),
+        nullptr);
     (void)state;
     for (uint32_t part = 0; part < 2; part++) {
         case_validate(&c, graph_of(":a a :C. :b a :C. :c a :C."),
@@ -157,7 +158,7 @@ static void the_background_is_consulted_but_has_no_focus_nodes(void **state)
         graph_of(":other a :C. :D rdfs:subClassOf :C. :Theme rdfs:subClassOf :Concept. "
                  ":t a :Theme; :scheme :themes. :u :scheme :themes. _:x a :C."));
     (void)state;
-    case_validate(&c, graph_of(":a a :E; :p :t, :u; :q _:x. :E rdfs:subClassOf :D."), NULL);
+    case_validate(&c, graph_of(":a a :E; :p :t, :u; :q _:x. :E rdfs:subClassOf :D."), nullptr);
     assert_string_equal(case_results(&c, false), "a class u, a maxCount, a class _");
     assert_int_equal(c.report.focus_count, 1);
     case_finish(&c);
@@ -195,13 +196,13 @@ static void a_malformed_shape_costs_only_itself(void **state)
             "_:loop sh:inversePath _:loop. _:ring rdf:first 1; rdf:rest _:knot. "
             "_:knot rdf:first 2; rdf:rest [rdf:first 3; rdf:rest _:knot].",
             rows[i][0]);
-        struct shacl_case c = case_compile(graph_of(shapes), NULL);
+        struct shacl_case c = case_compile(graph_of(shapes), nullptr);
         const struct fc_shacl_notice *notices = fc_shacl_notices(c.shapes, &count);
         assert_int_equal(count, 1);
         assert_int_equal(notices[0].kind, FC_SHACL_NOTICE_MALFORMED);
         if (!strstr(notices[0].text, rows[i][1]))
             fail_msg("%s", notices[0].text);
-        case_validate(&c, graph_of(":a :p 1."), NULL);
+        case_validate(&c, graph_of(":a :p 1."), nullptr);
         assert_string_equal(case_results(&c, false), "a minCount");
         assert_int_equal(c.report.unchecked, 1);
         case_finish(&c);
@@ -233,12 +234,12 @@ static void sparql_is_reported_as_unchecked(void **state)
                  ":S sh:targetNode :a; sh:in (); %s. "
                  ":Lang a sh:ConstraintComponent; sh:parameter [sh:path :lang].",
                  rows[i][0]);
-        struct shacl_case c = case_compile(graph_of(shapes), NULL);
+        struct shacl_case c = case_compile(graph_of(shapes), nullptr);
         const struct fc_shacl_notice *notices = fc_shacl_notices(c.shapes, &count);
         assert_int_equal(count, 1);
         assert_int_equal(notices[0].kind, FC_SHACL_NOTICE_UNCHECKED);
         assert_non_null(strstr(notices[0].text, rows[i][1]));
-        case_validate(&c, graph_of(""), NULL);
+        case_validate(&c, graph_of(""), nullptr);
         assert_string_equal(case_results(&c, false), "a in a");
         assert_int_equal(c.report.unchecked, 1);
         case_finish(&c);
@@ -267,7 +268,7 @@ static void fields_merge_the_shapes_of_a_class(void **state)
     assert_string_equal(fields[0].in->values[0].text.data, "2");
     assert_true(fields[1].min_count == 1 && fields[1].max_count == 1);
     assert_int_equal(fields[1].node_kinds, FC_SHACL_KIND_LITERAL);
-    assert_string_equal(fc_shacl_text(fields[1].names, NULL), "Tytuł");
+    assert_string_equal(fc_shacl_text(fields[1].names, nullptr), "Tytuł");
     assert_true(fields[2].min_count == 0 && fields[2].recommended);
     assert_string_equal(fields[2].datatype, FC_XSD "date");
     assert_int_equal(fc_shacl_shape_fields(c.shapes, fields[0].node, &nested, &count), FC_OK);
@@ -284,14 +285,14 @@ static void expect_problem(const char *constraints, const struct fc_shacl_option
                            const char *words)
 {
     char shapes[256];
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     struct fc_violation violation;
     snprintf(shapes, sizeof shapes, ":S sh:targetNode :a; sh:property [sh:path :p; sh:node [%s]].",
              constraints);
-    struct shacl_case c = case_compile(graph_of(shapes), NULL);
+    struct shacl_case c = case_compile(graph_of(shapes), nullptr);
     case_validate(&c, graph_of(":a :p :b."), options);
     assert_int_equal(c.report.result_count, 1);
-    assert_int_equal(fc_violation_describe(c.report.results, c.data, NULL, &arena, &violation),
+    assert_int_equal(fc_violation_describe(c.report.results, c.data, nullptr, &arena, &violation),
                      FC_OK);
     if (!strstr(violation.problem, words))
         fail_msg("%s: %s", constraints, violation.problem);
@@ -302,9 +303,9 @@ static void expect_problem(const char *constraints, const struct fc_shacl_option
 static void qualified_counts_inside_node_are_described(void **state)
 {
     (void)state;
-    expect_problem("sh:qualifiedValueShape [sh:class :D]; sh:qualifiedMinCount 1", NULL,
+    expect_problem("sh:qualifiedValueShape [sh:class :D]; sh:qualifiedMinCount 1", nullptr,
                    "is not valid here");
-    expect_problem("sh:qualifiedValueShape [sh:in (:b)]; sh:qualifiedMaxCount 0", NULL,
+    expect_problem("sh:qualifiedValueShape [sh:in (:b)]; sh:qualifiedMaxCount 0", nullptr,
                    "is not valid here");
 }
 
@@ -313,9 +314,9 @@ static void xone_inside_node_says_how_many_fit(void **state)
     (void)state;
     const struct fc_shacl_options brief = {.no_details = true};
     const char *both = "sh:xone ([sh:nodeKind sh:IRI] [sh:minLength 1])";
-    expect_problem(both, NULL, "fits more than one");
+    expect_problem(both, nullptr, "fits more than one");
     expect_problem(both, &brief, "does not fit exactly one");
-    expect_problem("sh:xone ([sh:in (1)] [sh:in (2)])", NULL, "fits none");
+    expect_problem("sh:xone ([sh:in (1)] [sh:in (2)])", nullptr, "fits none");
 }
 
 int main(void)
@@ -334,5 +335,5 @@ int main(void)
         cmocka_unit_test(qualified_counts_inside_node_are_described),
         cmocka_unit_test(xone_inside_node_says_how_many_fit),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -11,7 +11,7 @@
  * next. */
 static struct fc_rdf *repeated(const char *head, const char *line, unsigned count)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     fc_buf_text(&text, head);
     fc_buf_text(&text, "\n");
     for (unsigned i = 0; i < count; i++) {
@@ -48,8 +48,8 @@ static void long_chains_and_shared_nodes_take_linear_work(void **state)
     };
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        struct shacl_case c = case_compile(graph_of(rows[i].shapes), NULL);
-        case_validate(&c, repeated(rows[i].head, rows[i].line, NODES), NULL);
+        struct shacl_case c = case_compile(graph_of(rows[i].shapes), nullptr);
+        case_validate(&c, repeated(rows[i].head, rows[i].line, NODES), nullptr);
         assert_null(c.report.limit);
         assert_int_equal(c.report.counts[FC_SHACL_VIOLATION], rows[i].violations);
         assert_in_range(c.report.work, NODES, 400 * NODES);
@@ -75,12 +75,12 @@ static void recursion_gives_the_greatest_fixed_point(void **state)
         case_compile(graph_of(":Not sh:targetClass :C; sh:not :S. "
                               ":S sh:property [sh:path :bad; sh:maxCount 0],"
                               "[sh:path :p; sh:qualifiedValueShape :S; sh:qualifiedMinCount 2]."),
-                     NULL);
+                     nullptr);
     struct fc_rng rng;
     (void)state;
     fc_rng_init(&rng, (const uint8_t[32]){1});
     for (unsigned round = 0; round < 300; round++) {
-        unsigned links[RANDOM_NODES] = {0}, bad = 1U << fc_rng_below(&rng, RANDOM_NODES), found = 0;
+        unsigned links[RANDOM_NODES] = {}, bad = 1U << fc_rng_below(&rng, RANDOM_NODES), found = 0;
         char text[2048];
         int len = snprintf(text, sizeof text, ":n%d :bad 1.", __builtin_ctz(bad));
         for (unsigned i = 0; i < 3 * RANDOM_NODES; i++) {
@@ -89,10 +89,10 @@ static void recursion_gives_the_greatest_fixed_point(void **state)
             len +=
                 snprintf(text + len, sizeof text - (size_t)len, " :n%u a :C; :p :n%u .", i / 3, to);
         }
-        case_validate(&c, graph_of(text), NULL);
+        case_validate(&c, graph_of(text), nullptr);
         for (size_t i = 0; i < c.report.result_count; i++) {
             const char *iri = (const char *)c.report.results[i].focus.text.data;
-            found |= 1U << strtoul(iri + strlen(EX "n"), NULL, 10);
+            found |= 1U << strtoul(iri + strlen(EX "n"), nullptr, 10);
         }
         assert_int_equal(found, conforming_nodes(links, bad) % (1U << RANDOM_NODES));
     }
@@ -104,12 +104,12 @@ static void recursion_through_negation_or_properties_ends(void **state)
     struct shacl_case c = case_compile(
         graph_of(":S sh:targetSubjectsOf :p; sh:path :p; sh:not :S. "
                  ":T sh:targetNode :x; sh:path :q; sh:property :T; sh:nodeKind sh:IRI."),
-        NULL);
+        nullptr);
     (void)state;
     case_validate(&c, graph_of(":a :p :b. :b :p :c. :c :p :d. :x :q :y, 1. :y :q :x, :y, 2."),
-                  NULL);
+                  nullptr);
     assert_string_equal(case_results(&c, false), "a not b, c not d, x nodeKind 1, y nodeKind 2");
-    case_validate(&c, graph_of(":a :p :a."), NULL);
+    case_validate(&c, graph_of(":a :p :a."), nullptr);
     assert_null(c.report.limit);
     case_finish(&c);
 }
@@ -122,8 +122,8 @@ static void shapes_that_do_not_apply_cost_nothing(void **state)
         struct shacl_case c = case_compile(
             repeated(PERSON, ":S@ sh:targetClass :C@; sh:targetSubjectsOf :q@; sh:in ().",
                      1 + 999 * i),
-            NULL);
-        case_validate(&c, graph_of(":a a :C; :name 1."), NULL);
+            nullptr);
+        case_validate(&c, graph_of(":a a :C; :name 1."), nullptr);
         work[i] = c.report.work;
         case_finish(&c);
     }
@@ -133,9 +133,9 @@ static void shapes_that_do_not_apply_cost_nothing(void **state)
 static void shapes_that_double_at_each_level_are_cheap(void **state)
 {
     struct shacl_case c = case_compile(
-        repeated(":S0 sh:targetNode :a. :S100 sh:in ().", ":S@ sh:or (:S+ :S+).", 100), NULL);
+        repeated(":S0 sh:targetNode :a. :S100 sh:in ().", ":S@ sh:or (:S+ :S+).", 100), nullptr);
     (void)state;
-    case_validate(&c, graph_of(""), NULL);
+    case_validate(&c, graph_of(""), nullptr);
     assert_int_equal(c.report.outcome, FC_SHACL_FAILS);
     assert_in_range(c.report.work, 100, 10000);
     case_finish(&c);
@@ -143,14 +143,14 @@ static void shapes_that_double_at_each_level_are_cheap(void **state)
 
 static void a_pattern_that_is_costly_to_compile_is_refused(void **state)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     size_t count;
     (void)state;
     fc_buf_text(&text, ":S sh:flags 'i'; sh:pattern '");
     for (unsigned i = 0; i < 2000; i++)
         fc_buf_text(&text, "[^a]");
     fc_buf_append(&text, "'.", 3);
-    struct shacl_case c = case_compile(graph_of((const char *)text.data), NULL);
+    struct shacl_case c = case_compile(graph_of((const char *)text.data), nullptr);
     const struct fc_shacl_notice *notices = fc_shacl_notices(c.shapes, &count);
     assert_int_equal(count, 1);
     assert_non_null(strstr(notices[0].text, "sh:pattern exceeds the work limit"));
@@ -160,7 +160,7 @@ static void a_pattern_that_is_costly_to_compile_is_refused(void **state)
 
 static void expect_incomplete(struct fc_rdf *shapes, struct fc_rdf *data, const char *limit)
 {
-    struct shacl_case c = case_compile(shapes, NULL);
+    struct shacl_case c = case_compile(shapes, nullptr);
     const struct fc_shacl_options options = {.work_max = 500000};
     case_validate(&c, data, &options);
     uint64_t work = c.report.work;
@@ -170,7 +170,7 @@ static void expect_incomplete(struct fc_rdf *shapes, struct fc_rdf *data, const 
     assert_int_equal(c.report.result_count, 0);
     assert_non_null(strstr(c.report.limit, limit));
     assert_string_equal(c.report.limit_shape->node.text.data, EX "S0");
-    case_validate(&c, graph_of(""), NULL);
+    case_validate(&c, graph_of(""), nullptr);
     assert_int_equal(c.report.outcome, FC_SHACL_CONFORMS);
     case_finish(&c);
 }
@@ -195,9 +195,9 @@ static void an_incomplete_report_has_only_true_results(void **state)
         graph_of(PERSON
                  ":T sh:targetClass :C; sh:not [sh:class :D]; sh:class :C; sh:pattern 'a';"
                  "sh:property [sh:path [sh:oneOrMorePath :p]; sh:minCount 2; sh:equals :p]."),
-        NULL);
+        nullptr);
     (void)state;
-    case_validate(&c, graph_of(":a a :C; :name 1; :p :a, :b. :b a :C; :p :a, :b."), NULL);
+    case_validate(&c, graph_of(":a a :C; :name 1; :p :a, :b. :b a :C; :p :a, :b."), nullptr);
     char *whole = strdup(case_results(&c, false));
     for (uint64_t steps = c.report.work - 1; steps > 0; steps--) {
         case_validate(&c, c.data, &(struct fc_shacl_options){.work_max = steps});
@@ -220,5 +220,5 @@ int main(void)
         cmocka_unit_test(costly_input_is_incomplete_and_never_conforms),
         cmocka_unit_test(an_incomplete_report_has_only_true_results),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -21,7 +21,7 @@ static void expect_forms(const char *type, const char *forms, bool valid)
     char copy[512], *rest = copy;
     struct fc_xsd_value value;
     snprintf(copy, sizeof copy, "%s", forms);
-    for (const char *form; (form = strsep(&rest, "|")) != NULL;)
+    for (const char *form; (form = strsep(&rest, "|")) != nullptr;)
         if (parse(type, form, &value) != valid)
             fail_msg("\"%s\"^^xsd:%s should be %s", form, type, valid ? "valid" : "invalid");
 }
@@ -185,5 +185,5 @@ int main(void)
         cmocka_unit_test(patterns_have_the_meaning_of_xpath),
         cmocka_unit_test(malformed_patterns_are_explained),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -5,7 +5,7 @@
 
 static enum fc_err compile_and_use(struct shacl_case *c)
 {
-    struct fc_shacl_field *fields = NULL;
+    struct fc_shacl_field *fields = nullptr;
     size_t count;
     enum fc_err err = fc_shacl_compile(c->graph, c->background, &c->shapes);
     if (err == FC_OK)
@@ -13,7 +13,7 @@ static enum fc_err compile_and_use(struct shacl_case *c)
     free(fields);
     if (err == FC_OK)
         err = fc_shacl_validator_create(c->shapes, &c->validator);
-    return err == FC_OK ? fc_shacl_validate(c->validator, c->data, NULL, &c->report) : err;
+    return err == FC_OK ? fc_shacl_validate(c->validator, c->data, nullptr, &c->report) : err;
 }
 
 static void every_failed_allocation_is_reported(void **state)
@@ -37,7 +37,7 @@ static void every_failed_allocation_is_reported(void **state)
         if (failed) {
             fc_shacl_validator_destroy(c.validator);
             fc_shacl_shapes_destroy(c.shapes);
-            c.validator = NULL;
+            c.validator = nullptr;
         }
     }
     assert_true(nth > 30);
@@ -48,5 +48,5 @@ static void every_failed_allocation_is_reported(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(every_failed_allocation_is_reported)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -23,7 +23,7 @@ static const char *const operators[] = {
 
 static struct fc_rdf *load(const char *path)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     char base[1024];
     snprintf(base, sizeof base, "file://%s", path);
     assert_int_equal(fc_file_read(path, 1 << 24, &text), FC_OK);
@@ -76,14 +76,14 @@ static void put_expected_path(struct fc_buf *out, const struct fc_rdf *rdf, fc_r
 
 static char *describe(const struct fc_shacl_result *result)
 {
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     put_term(&out, result->focus);
     put_term(&out, result->value);
     put_term(&out, result->shape->node);
     put_term(&out, fc_rdf_iri(fc_shacl_component_iri(result->constraint->component)));
     put_term(&out, fc_rdf_iri(result->shape->severity_iri));
     put_term(&out, result->shape->messages.count ? result->shape->messages.items[0]
-                                                 : (struct fc_rdf_term){0});
+                                                 : (struct fc_rdf_term){});
     if (result->path)
         put_path(&out, result->path);
     fc_buf_append(&out, "", 1);
@@ -96,10 +96,10 @@ static char *describe_expected(const struct fc_rdf *rdf, fc_rdf_id result)
         FC_SHACL_NS "focusNode",      FC_SHACL_NS "value",
         FC_SHACL_NS "sourceShape",    FC_SHACL_NS "sourceConstraintComponent",
         FC_SHACL_NS "resultSeverity", FC_SHACL_NS "resultMessage"};
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     for (size_t i = 0; i < sizeof properties / sizeof *properties; i++) {
         fc_rdf_id value = fc_rdf_object(rdf, result, properties[i]);
-        put_term(&out, value == FC_RDF_NONE ? (struct fc_rdf_term){0} : fc_rdf_term(rdf, value));
+        put_term(&out, value == FC_RDF_NONE ? (struct fc_rdf_term){} : fc_rdf_term(rdf, value));
     }
     if (fc_rdf_object(rdf, result, FC_SHACL_NS "resultPath") != FC_RDF_NONE)
         put_expected_path(&out, rdf, fc_rdf_object(rdf, result, FC_SHACL_NS "resultPath"));
@@ -129,7 +129,7 @@ static size_t count_differences(const struct fc_rdf *rdf, fc_rdf_id expected,
             differences++;
         }
         free(found[at]);
-        found[at] = NULL;
+        found[at] = nullptr;
         free(wanted);
     }
     for (size_t i = 0; i < report->result_count; i++) {
@@ -162,8 +162,8 @@ static bool passes(const struct fc_rdf *rdf, fc_rdf_id test)
     fc_rdf_id expected = fc_rdf_object(rdf, test, MF "result");
     struct fc_rdf_term conforms =
         fc_rdf_term(rdf, fc_rdf_object(rdf, expected, FC_SHACL_NS "conforms"));
-    struct shacl_case c = case_compile(load(file_of(rdf, test, SHT "shapesGraph")), NULL);
-    case_validate(&c, load(file_of(rdf, test, SHT "dataGraph")), NULL);
+    struct shacl_case c = case_compile(load(file_of(rdf, test, SHT "shapesGraph")), nullptr);
+    case_validate(&c, load(file_of(rdf, test, SHT "dataGraph")), nullptr);
     bool passed =
         count_differences(rdf, expected, &c.report) == 0 &&
         c.report.outcome == (conforms.text.data[0] == 't' ? FC_SHACL_CONFORMS : FC_SHACL_FAILS);
@@ -175,10 +175,10 @@ static void the_core_suite_gives_the_expected_reports(void **state)
 {
     glob_t files;
     size_t run = 0, failed = 0;
-    char *folder = realpath(data_path("w3c/shacl-core"), NULL), pattern[1024];
+    char *folder = realpath(data_path("w3c/shacl-core"), nullptr), pattern[1024];
     (void)state;
     snprintf(pattern, sizeof pattern, "%s/*/*.ttl", folder);
-    assert_int_equal(glob(pattern, 0, NULL, &files), 0);
+    assert_int_equal(glob(pattern, 0, nullptr, &files), 0);
     for (size_t i = 0; i < files.gl_pathc; i++) {
         struct fc_rdf *rdf = load(files.gl_pathv[i]);
         for (fc_rdf_id id = 0; id < fc_rdf_term_count(rdf); id++) {
@@ -215,7 +215,7 @@ static void published_shapes_compile_unchanged(void **state)
     size_t wrong = 0;
     (void)state;
     for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
-        struct shacl_case c = case_compile(load(data_path("%s", files[i].path)), NULL);
+        struct shacl_case c = case_compile(load(data_path("%s", files[i].path)), nullptr);
         struct fc_shacl_field *fields;
         size_t count, field_count;
         const struct fc_shacl_notice *notices = fc_shacl_notices(c.shapes, &count);
@@ -236,5 +236,5 @@ int main(void)
         cmocka_unit_test(the_core_suite_gives_the_expected_reports),
         cmocka_unit_test(published_shapes_compile_unchanged),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

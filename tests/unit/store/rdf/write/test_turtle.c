@@ -21,7 +21,7 @@ static struct fc_rdf *read_trig(const char *text)
     char whole[2048];
     fc_rdf_snprintf(whole, sizeof whole, P "%s", text);
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
-    if (fc_rdf_read(rdf, FC_RDF_TRIG, fc_span_str(whole), NULL, NULL, &fault) != FC_OK)
+    if (fc_rdf_read(rdf, FC_RDF_TRIG, fc_span_str(whole), nullptr, nullptr, &fault) != FC_OK)
         fail_msg("%s: %s", text, fault.text);
     fc_rdf_sort(rdf);
     return rdf;
@@ -29,7 +29,7 @@ static struct fc_rdf *read_trig(const char *text)
 
 static enum fc_err add_in_steps(struct fc_rdf_turtle *turtle, struct fc_rdf *rdf, uint32_t number)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     enum fc_err err = fc_rdf_turtle_write(rdf, number, &text);
     if (err == FC_OK)
         err = fc_rdf_turtle_add_written(turtle, rdf, fc_buf_span(&text));
@@ -56,7 +56,7 @@ static void write_all(bool trig, bool steps, const char *const graphs[], FILE *o
 static void assert_written(bool trig, const char *const graphs[], const char *wanted)
 {
     for (int steps = 0; steps < (trig ? 1 : 2); steps++) {
-        char *text = NULL;
+        char *text = nullptr;
         size_t len;
         FILE *out = open_memstream(&text, &len);
         write_all(trig, steps, graphs, out);
@@ -70,7 +70,7 @@ static void assert_written(bool trig, const char *const graphs[], const char *wa
 }
 
 #define assert_turtle(wanted, ...)                                                                 \
-    assert_written(false, (const char *const[]){__VA_ARGS__, NULL}, wanted)
+    assert_written(false, (const char *const[]){__VA_ARGS__, nullptr}, wanted)
 
 static void names(void **state)
 {
@@ -145,7 +145,7 @@ static void graphs_with_names(void **state)
     static const char *const graphs[] = {
         "<urn:a> d:b '1' . <urn:g> { <urn:a> d:b '1', '2' . _:x d:b _:h ; d:c '3' } _:h { _:h d:b "
         "'4' }",
-        "<urn:a> d:b '5' .", NULL};
+        "<urn:a> d:b '5' .", nullptr};
     (void)state;
     assert_written(true, graphs,
                    "\n<urn:a>\n\tdct:b \"1\" .\n\n"
@@ -163,5 +163,5 @@ int main(void)
         cmocka_unit_test(graphs_in_a_row),
         cmocka_unit_test(graphs_with_names),
     };
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

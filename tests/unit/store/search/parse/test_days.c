@@ -91,5 +91,5 @@ int main(void)
         cmocka_unit_test(the_year_9999_is_read),
         cmocka_unit_test(unknown_comparisons_are_rejected),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

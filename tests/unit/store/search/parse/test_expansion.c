@@ -33,22 +33,22 @@ static void words_mean_concepts(void **state)
     static const struct {
         const char *reader, *text, *senses;
     } cases[] = {
-        {NULL, "Krankenhaus", "hospital"},
-        {NULL, "hôpitaux", "hospital"},
-        {NULL, "wo finde ich ein krankenhaus", "-|-|-|-|hospital"},
-        {NULL, "qualité de l'air", "air quality|-|-|air quality"},
-        {NULL, "Sicherheit", "security"}, /* no form of "sichern" */
-        {NULL, "companies", "company"},
-        {NULL, "hotel in Berlin", "hotel|-|Berlin"},
-        {NULL, "lugares de culto", "place of worship|-|place of worship"},
-        {NULL, "Lehrerinnen", "teacher"},
-        {NULL, "voluntario", "volunteering"}, /* listed behind a word with the same stem */
-        {NULL, "baz danych", "database|database"},
+        {nullptr, "Krankenhaus", "hospital"},
+        {nullptr, "hôpitaux", "hospital"},
+        {nullptr, "wo finde ich ein krankenhaus", "-|-|-|-|hospital"},
+        {nullptr, "qualité de l'air", "air quality|-|-|air quality"},
+        {nullptr, "Sicherheit", "security"}, /* no form of "sichern" */
+        {nullptr, "companies", "company"},
+        {nullptr, "hotel in Berlin", "hotel|-|Berlin"},
+        {nullptr, "lugares de culto", "place of worship|-|place of worship"},
+        {nullptr, "Lehrerinnen", "teacher"},
+        {nullptr, "voluntario", "volunteering"}, /* listed behind a word with the same stem */
+        {nullptr, "baz danych", "database|database"},
         {"de", "die", "?"}, /* nothing else is there to look for */
         {"de", "Speicher Frankreich", "data storage|France"},
         /* In its own language only. */
-        {NULL, "Kitas in Antwerpen", "kindergarten|-|Antwerp"}, /* no Lithuanian stop word */
-        {NULL, "baseny", "swimming pool"},                      /* no form of Czech "báseň" */
+        {nullptr, "Kitas in Antwerpen", "kindergarten|-|Antwerp"}, /* no Lithuanian stop word */
+        {nullptr, "baseny", "swimming pool"},                      /* no form of Czech "báseň" */
         {"de", "Gift", "poison"},
         {"en", "gift", "gift"},
         {"es", "datos", "?"}, /* which are dates in Lithuanian */
@@ -79,5 +79,5 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(words_mean_concepts),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -26,7 +26,7 @@ static void it_finds_what_reading_every_word_finds(void **state)
         "Stations along the coast, with tests of 7 buses; hills, moors and Öresund_strait, "
         "a plain run without the first letter - große Übersicht × straße (señal) a7s 7z "
         "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaas ΣΤΑΣΗ σταση, bbbbbbbbbbbbbbbbbbbbés Zoo s");
-    struct fc_firsts firsts = {0};
+    struct fc_firsts firsts = {};
     (void)state;
     for (const char *letter = "s7ou\317zabcdefghm"; *letter; letter++) {
         fc_firsts_add(&firsts, (uint8_t)*letter);
@@ -46,5 +46,5 @@ static void it_finds_what_reading_every_word_finds(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(it_finds_what_reading_every_word_finds)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

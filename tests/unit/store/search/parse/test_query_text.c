@@ -48,14 +48,14 @@ struct typed {
 static void check_typed(const struct typed *cases, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
-        struct fc_buf out = {0};
+        struct fc_buf out = {};
         struct fc_query query;
         struct fc_query_fault fault;
         fc_query_init(&query);
         assert_ok(fc_query_parse(&query, fc_span_str(cases[i].text), &fault));
         write_query(&query, &out);
         const char *understood = (const char *)out.data;
-        bool told = cases[i].told ? strstr(fault.text, cases[i].told) != NULL : !fault.text[0];
+        bool told = cases[i].told ? strstr(fault.text, cases[i].told) != nullptr : !fault.text[0];
         if (strcmp(understood, cases[i].understood) != 0 || !told)
             fail_msg("%s: %s instead of %s; told: %s", cases[i].text, understood,
                      cases[i].understood, fault.text);
@@ -67,25 +67,25 @@ static void check_typed(const struct typed *cases, size_t count)
 static void test_language(void **state)
 {
     static const struct typed cases[] = {
-        {"", "", NULL},
-        {"a AND b", "a b", NULL},
-        {"a b OR c -d", "a b|c -d or name:a b OR c -d", NULL},
-        {"\"object storage\" stor* wrod~", "'object storage *stor ~wrod", NULL},
-        {"ANDROID NOTE ORBIT and or not", "ANDROID NOTE ORBIT and or not", NULL},
-        {"name:cloud", "name/cloud or name:name:cloud", NULL},
-        {"Land:Frankreich", "country:Frankreich or name:Land:Frankreich", NULL},
-        {"langue:allemand", "language:de or name:langue:allemand", NULL},
-        {"Art:Datensatz", "kind:dataset or name:Art:Datensatz", NULL},
+        {"", "", nullptr},
+        {"a AND b", "a b", nullptr},
+        {"a b OR c -d", "a b|c -d or name:a b OR c -d", nullptr},
+        {"\"object storage\" stor* wrod~", "'object storage *stor ~wrod", nullptr},
+        {"ANDROID NOTE ORBIT and or not", "ANDROID NOTE ORBIT and or not", nullptr},
+        {"name:cloud", "name/cloud or name:name:cloud", nullptr},
+        {"Land:Frankreich", "country:Frankreich or name:Land:Frankreich", nullptr},
+        {"langue:allemand", "language:de or name:langue:allemand", nullptr},
+        {"Art:Datensatz", "kind:dataset or name:Art:Datensatz", nullptr},
         {"kind:DATA_service,dataset x",
-         "kind:data service|kind:dataset x or name:kind:DATA_service,dataset x", NULL},
+         "kind:data service|kind:dataset x or name:kind:DATA_service,dataset x", nullptr},
         {"theme:\"green energy\",health",
-         "theme:green energy|theme:health or name:theme:\"green energy\",health", NULL},
+         "theme:green energy|theme:health or name:theme:\"green energy\",health", nullptr},
         {"provider:https://x.example/",
-         "provider:https://x.example/ or name:provider:https://x.example/", NULL},
-        {"sort:newest", "", NULL},
-        {"cloud sort:-name", "cloud", NULL},
-        {"country:FR\u00a0cloud", "country:FR cloud or name:country:FR\u00a0cloud", NULL},
-        {"\u200bcountry:FR\u200b", "country:FR or name:country:FR\u200b", NULL},
+         "provider:https://x.example/ or name:provider:https://x.example/", nullptr},
+        {"sort:newest", "", nullptr},
+        {"cloud sort:-name", "cloud", nullptr},
+        {"country:FR\u00a0cloud", "country:FR cloud or name:country:FR\u00a0cloud", nullptr},
+        {"\u200bcountry:FR\u200b", "country:FR or name:country:FR\u200b", nullptr},
     };
     (void)state;
     CHECK_TYPED(cases);
@@ -95,21 +95,21 @@ static void test_language(void **state)
 static void test_text(void **state)
 {
     static const struct typed cases[] = {
-        {"ISO 27001:2022", "ISO 27001:2022 or name:ISO 27001:2022", NULL},
-        {"Archiv: Radiologie", "Archiv: Radiologie or name:Archiv: Radiologie", NULL},
-        {"Speicher & Backup - neu", "Speicher Backup neu", NULL},
-        {"\"Smart City", "\"Smart City", NULL},
-        {"Rohre 5\" und \"\"", "Rohre 5\" und", NULL},
-        {"(2019-2024) C++ C# .NET 5G/6G", "(2019-2024) C++ C# .NET 5G/6G", NULL},
-        {"AND a AND", "a", NULL},
-        {"a AND AND OR b", "a b", NULL},
+        {"ISO 27001:2022", "ISO 27001:2022 or name:ISO 27001:2022", nullptr},
+        {"Archiv: Radiologie", "Archiv: Radiologie or name:Archiv: Radiologie", nullptr},
+        {"Speicher & Backup - neu", "Speicher Backup neu", nullptr},
+        {"\"Smart City", "\"Smart City", nullptr},
+        {"Rohre 5\" und \"\"", "Rohre 5\" und", nullptr},
+        {"(2019-2024) C++ C# .NET 5G/6G", "(2019-2024) C++ C# .NET 5G/6G", nullptr},
+        {"AND a AND", "a", nullptr},
+        {"a AND AND OR b", "a b", nullptr},
         {"NOT", "name:NOT", "no letter or digit"},
-        {"a OR", "a", NULL},
-        {"OR a OR - OR b", "a|b", NULL},
-        {"+49 -- --", "+49", NULL},
-        {"mailto:info@x.example", "mailto:info@x.example or name:mailto:info@x.example", NULL},
-        {"https://x.example/a", "x.example/a or name:https://x.example/a", NULL},
-        {"x:y", "x:y or name:x:y", NULL},
+        {"a OR", "a", nullptr},
+        {"OR a OR - OR b", "a|b", nullptr},
+        {"+49 -- --", "+49", nullptr},
+        {"mailto:info@x.example", "mailto:info@x.example or name:mailto:info@x.example", nullptr},
+        {"https://x.example/a", "x.example/a or name:https://x.example/a", nullptr},
+        {"x:y", "x:y or name:x:y", nullptr},
         {"???", "name:???", "no letter or digit"},
     };
     (void)state;
@@ -149,7 +149,7 @@ static void put_words(struct fc_buf *out, unsigned count, const char *end)
 /* Of whatever length: the first words count, and what no longer does is told. */
 static void test_long_pastes(void **state)
 {
-    struct fc_buf words = {0}, address = {0}, signs_alone = {0};
+    struct fc_buf words = {}, address = {}, signs_alone = {};
     struct fc_query query;
     struct fc_query_fault fault;
     (void)state;
@@ -182,7 +182,7 @@ static void test_long_pastes(void **state)
     fc_query_init(&query);
     assert_ok(fc_query_parse(&query, fc_buf_span(&signs_alone), &fault));
     assert_int_equal(fc_query_parse(&query, fc_span_str("\xff"), &fault), FC_E_FORMAT);
-    assert_ok(fc_query_parse(&query, fc_span(NULL, 0), &fault));
+    assert_ok(fc_query_parse(&query, fc_span(nullptr, 0), &fault));
     fc_buf_finish(&words);
     fc_buf_finish(&address);
     fc_buf_finish(&signs_alone);
@@ -210,7 +210,7 @@ static void key_of(unsigned number, struct fc_buf *out)
 
 static void publish(struct world *world, unsigned number, struct fc_span title)
 {
-    struct fc_buf key = {0}, content = {0};
+    struct fc_buf key = {}, content = {};
     key_of(number, &key);
     fc_buf_text(&content, "{\"id\":\"");
     fc_buf_text(&content, (const char *)key.data);
@@ -231,13 +231,13 @@ static bool finds(struct world *world, struct fc_span text, unsigned number)
 {
     struct fc_query query;
     struct fc_query_result *result;
-    struct fc_buf key = {0};
+    struct fc_buf key = {};
     bool found = false;
     key_of(number, &key);
     fc_query_init(&query);
     query.limit = FC_QUERY_LIMIT_MAX;
     query.snippets = false;
-    assert_ok(fc_query_parse(&query, text, NULL));
+    assert_ok(fc_query_parse(&query, text, nullptr));
     assert_ok(fc_query_run(world->node.replica, &query, &result));
     for (uint32_t i = 0; i < result->hit_count; i++)
         found = found || fc_span_eq(result->hits[i].key, fc_span_str((const char *)key.data));
@@ -317,14 +317,14 @@ static void make_title(uint64_t *seed, struct fc_buf *out)
 static struct fc_span last_word(struct fc_span title)
 {
     struct fc_word_reader reader = fc_word_reader(title);
-    struct fc_word word = {0};
+    struct fc_word word = {};
     while (fc_word_next(&reader, &word))
         ;
     struct fc_span last = fc_span(title.data + word.at, word.end - word.at);
     bool alone = word.at == 0 || title.data[word.at - 1] == ' ';
     bool meant = fc_span_eq(last, fc_span_str("OR")) || fc_span_eq(last, fc_span_str("AND")) ||
                  fc_span_eq(last, fc_span_str("NOT"));
-    return word.end == title.len && alone && !meant && word.len > 1 ? last : fc_span(NULL, 0);
+    return word.end == title.len && alone && !meant && word.len > 1 ? last : fc_span(nullptr, 0);
 }
 
 /* Any title, typed as it is, finds its entry; also while the page takes its last word for one that
@@ -344,7 +344,7 @@ static void test_titles_find_their_entries(void **state)
         if (!finds(world, title, i))
             fail_msg("not found: %.*s", (int)title.len, (const char *)title.data);
         struct fc_span last = last_word(title);
-        struct fc_buf typing = {0};
+        struct fc_buf typing = {};
         if (last.len == 0)
             continue;
         fc_buf_append(&typing, title.data, title.len);
@@ -374,7 +374,7 @@ static void check_exclusions(struct world *world)
     struct fc_query query;
     struct fc_query_result *result;
     fc_query_init(&query);
-    assert_ok(fc_query_parse(&query, excluding, NULL));
+    assert_ok(fc_query_parse(&query, excluding, nullptr));
     assert_ok(fc_query_choice(&query));
     assert_ok(fc_query_term(&query, FC_QUERY_KIND, FC_QUERY_EQUAL, fc_span_str("dataset")));
     assert_ok(fc_query_run(world->node.replica, &query, &result));
@@ -401,7 +401,7 @@ static void test_exclusions_hold(void **state)
 static void test_names_that_are_cut(void **state)
 {
     struct world *world = *state;
-    struct fc_buf title = {0};
+    struct fc_buf title = {};
     struct fc_query query;
     struct fc_query_result *result;
     fc_buf_text(&title, "Bekanntmachung");
@@ -409,7 +409,7 @@ static void test_names_that_are_cut(void **state)
         fc_buf_text(&title, " Musterhausen");
     publish(world, 1, fc_buf_span(&title));
     fc_query_init(&query);
-    assert_ok(fc_query_parse(&query, fc_span_str("bekanntmachung"), NULL));
+    assert_ok(fc_query_parse(&query, fc_span_str("bekanntmachung"), nullptr));
     assert_ok(fc_query_run(world->node.replica, &query, &result));
     assert_int_equal(result->hit_count, 1);
     struct fc_span shown = result->hits[0].name.text;
@@ -423,7 +423,7 @@ static void test_addresses(void **state)
 {
     struct world *world = *state;
     struct fc_hash hash = fc_key_hash(fc_span_str("https://x.example/007"));
-    struct fc_buf link = {0};
+    struct fc_buf link = {};
     char digits[65];
     publish(world, 7, fc_span_str("James"));
     publish(world, 8, fc_span_str("Moneypenny"));
@@ -456,5 +456,5 @@ int main(void)
         ON(test_exclusions_hold, " (lmdb)", 1),    ON(test_addresses, "", 0),
         ON(test_names_that_are_cut, "", 0),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

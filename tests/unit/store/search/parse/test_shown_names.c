@@ -52,10 +52,10 @@ static void check_name(const char *language, const char *key, const char *shown)
 static json_t *read_texts(const char *folder, const char *language)
 {
     char path[128];
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     snprintf(path, sizeof path, "%s/node/web/%s/%s.json", FEDCAT_SOURCE_DIR, folder, language);
     assert_true(fc_golden_read(path, &text));
-    json_t *texts = json_loadb((const char *)text.data, text.len, 0, NULL);
+    json_t *texts = json_loadb((const char *)text.data, text.len, 0, nullptr);
     assert_non_null(texts);
     fc_buf_finish(&text);
     return texts;
@@ -221,5 +221,5 @@ int main(void)
         cmocka_unit_test(countries_and_languages_can_be_typed),
         cmocka_unit_test(languages_are_known_by_their_names),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

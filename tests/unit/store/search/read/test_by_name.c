@@ -39,7 +39,7 @@ static void publish(struct world *world, const char *language, struct fc_span na
 
 static void drop(struct world *world, const char *key)
 {
-    struct fc_test_batch batch = {0};
+    struct fc_test_batch batch = {};
     fc_version version;
     fc_test_batch_delete(&batch, key);
     assert_ok(fc_test_publish(&world->node, &world->acme, &batch, &version));
@@ -86,7 +86,7 @@ static bool next_page(struct world *world, struct asking *asking, const char *te
     struct fc_query_result *result;
     size_t len = strlen(out);
     fc_query_init(&query);
-    assert_ok(fc_query_parse(&query, fc_span_str(text), NULL));
+    assert_ok(fc_query_parse(&query, fc_span_str(text), nullptr));
     query.sort = asking->down ? FC_QUERY_NAME_DOWN : FC_QUERY_NAME_UP;
     query.limit = limit;
     query.cursor = fc_span(asking->cursor, asking->cursor_len);
@@ -255,9 +255,9 @@ static void a_walk_that_stops_early_gives_the_same_pages(void **state)
 }
 
 #define BOTH(test)                                                                                 \
-    {#test " (memory)", test, NULL, NULL, &fc_test_backends[0]},                                   \
+    {#test " (memory)", test, nullptr, nullptr, &fc_test_backends[0]},                             \
     {                                                                                              \
-        #test " (lmdb)", test, NULL, NULL, &fc_test_backends[1]                                    \
+        #test " (lmdb)", test, nullptr, nullptr, &fc_test_backends[1]                              \
     }
 
 int main(void)
@@ -269,5 +269,5 @@ int main(void)
         BOTH(a_very_large_catalogue_goes_by_folded_names),
         BOTH(a_walk_that_stops_early_gives_the_same_pages),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -39,7 +39,7 @@ static void it_is_of_one_commit(void **state)
 {
     struct fc_cache concepts, *cache = &concepts;
     (void)state;
-    fc_cache_init(cache, &fc_concept_cache, NULL);
+    fc_cache_init(cache, &fc_concept_cache, nullptr);
     fc_cache_enter(cache, COMMIT);
     assert_null(find(cache, 3, ITSELF));
     keep(cache, 3, ITSELF, 10);
@@ -63,7 +63,7 @@ static void what_was_asked_for_last_stays(void **state)
     enum { LARGE = 2000000 }; /* about half a megabyte */
     struct fc_cache concepts, *cache = &concepts;
     (void)state;
-    fc_cache_init(cache, &fc_concept_cache, NULL);
+    fc_cache_init(cache, &fc_concept_cache, nullptr);
     fc_cache_enter(cache, COMMIT);
     for (uint16_t i = 0; i < 40; i++) {
         keep(cache, i, ITSELF, LARGE);
@@ -81,5 +81,5 @@ int main(void)
         cmocka_unit_test(it_is_of_one_commit),
         cmocka_unit_test(what_was_asked_for_last_stays),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -81,7 +81,7 @@ static uint64_t counted(const struct fc_query_result *result, enum fc_facet face
 
 static void check_word(struct world *world, unsigned word, bool negated)
 {
-    uint64_t total = 0, deprecated = 0, themes[THEMES] = {0}, providers[PROVIDERS] = {0};
+    uint64_t total = 0, deprecated = 0, themes[THEMES] = {}, providers[PROVIDERS] = {};
     for (unsigned i = 0; i < OFFERS; i++) {
         if (!offers[i].exists || (i % divisors[word] == 0) != negated)
             continue;
@@ -96,7 +96,7 @@ static void check_word(struct world *world, unsigned word, bool negated)
     struct fc_query_result *result;
     snprintf(text, sizeof text, "%sname:%s", negated ? "-" : "", words[word]);
     fc_query_init(&query);
-    assert_ok(fc_query_parse(&query, fc_span_str(text), NULL));
+    assert_ok(fc_query_parse(&query, fc_span_str(text), nullptr));
     query.facets = FC_FACETS_ALL;
     assert_ok(fc_query_run(world->node.replica, &query, &result));
     assert_int_equal(result->total, total);
@@ -154,12 +154,12 @@ static void publish_many(struct world *world)
 {
     static char keys[BATCH][16];
     for (unsigned first = 0; first < MANY; first += BATCH) {
-        struct fc_test_batch batch = {0};
+        struct fc_test_batch batch = {};
         for (unsigned i = 0; i < BATCH; i++) {
             snprintf(keys[i], sizeof keys[i], "x:%u", first + i);
             fc_test_batch_put(&batch, keys[i], i % 4 ? "{\"type\":\"ServiceOffering\"}" : "{}");
         }
-        assert_ok(fc_test_publish(&world->node, &world->acme, &batch, NULL));
+        assert_ok(fc_test_publish(&world->node, &world->acme, &batch, nullptr));
         fc_test_batch_finish(&batch);
     }
     world_merge(world);
@@ -168,8 +168,8 @@ static void publish_many(struct world *world)
 static void a_search_loads_one_full_chunk(void **state)
 {
     struct world *world = *state = calloc(1, sizeof *world);
-    struct fc_facet_cache *cache = fc_facet_cache_create(NULL);
-    const struct fc_facet_counter nothing = {0};
+    struct fc_facet_cache *cache = fc_facet_cache_create(nullptr);
+    const struct fc_facet_counter nothing = {};
     world_init(world, "facets", FC_TEST_LMDB);
     publish_many(world);
     for (unsigned search = 0; search < 2; search++) {
@@ -194,9 +194,9 @@ static void a_search_loads_one_full_chunk(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        {"in memory", counts_follow_changes, NULL, world_teardown, &fc_test_backends[0]},
-        {"in LMDB", counts_follow_changes, NULL, world_teardown, &fc_test_backends[1]},
+        {"in memory", counts_follow_changes, nullptr, world_teardown, &fc_test_backends[0]},
+        {"in LMDB", counts_follow_changes, nullptr, world_teardown, &fc_test_backends[1]},
         cmocka_unit_test_teardown(a_search_loads_one_full_chunk, world_teardown),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

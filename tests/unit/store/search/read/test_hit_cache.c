@@ -43,15 +43,15 @@ static bool is(struct fc_span span, const char *text)
 static void a_hit_says_what_the_document_says(void **state)
 {
     char *text = malloc(TEXT_MAX);
-    struct fc_hit_cache *cache = fc_hit_cache_create(NULL);
-    const struct fc_cached_hit *cached = NULL;
+    struct fc_hit_cache *cache = fc_hit_cache_create(nullptr);
+    const struct fc_cached_hit *cached = nullptr;
     struct fc_hash one = number(1);
     (void)state;
     assert_non_null(text);
     assert_non_null(cache);
     assert_null(fc_hit_cache_find(cache, &one));
-    assert_int_equal(
-        fc_hit_cache_read(cache, &one, write(text, 7, 3), (struct fc_span){0}, &cached), FC_OK);
+    assert_int_equal(fc_hit_cache_read(cache, &one, write(text, 7, 3), (struct fc_span){}, &cached),
+                     FC_OK);
     memset(text, 'x', TEXT_MAX); /* it has its own copy */
     for (unsigned again = 0; again < 2; again++) {
         assert_true(is(cached->name, "Name 7") && is(cached->kind, "service"));
@@ -69,19 +69,19 @@ static void a_hit_says_what_the_document_says(void **state)
         assert_ptr_equal(fc_hit_cache_find(cache, &one), cached);
     }
     fc_hit_cache_destroy(cache);
-    fc_hit_cache_destroy(NULL);
+    fc_hit_cache_destroy(nullptr);
     free(text);
 }
 
 static void what_cannot_be_read_says_nothing(void **state)
 {
-    struct fc_hit_cache *cache = fc_hit_cache_create(NULL);
-    const struct fc_cached_hit *cached = NULL;
+    struct fc_hit_cache *cache = fc_hit_cache_create(nullptr);
+    const struct fc_cached_hit *cached = nullptr;
     struct fc_hash one = number(1);
     (void)state;
     assert_non_null(cache);
     assert_int_equal(
-        fc_hit_cache_read(cache, &one, fc_span_str("{\"name\":"), (struct fc_span){0}, &cached),
+        fc_hit_cache_read(cache, &one, fc_span_str("{\"name\":"), (struct fc_span){}, &cached),
         FC_OK);
     assert_true(!cached->name.data && !cached->kind.data && cached->text_count == 0);
     assert_ptr_equal(fc_hit_cache_find(cache, &one), cached);
@@ -91,19 +91,19 @@ static void what_cannot_be_read_says_nothing(void **state)
 static void large_ones_are_not_kept(void **state)
 {
     char *text = malloc(TEXT_MAX);
-    struct fc_hit_cache *cache = fc_hit_cache_create(NULL);
-    const struct fc_cached_hit *cached = NULL;
+    struct fc_hit_cache *cache = fc_hit_cache_create(nullptr);
+    const struct fc_cached_hit *cached = nullptr;
     struct fc_hash one = number(1), two = number(2);
     (void)state;
     assert_non_null(text);
     assert_non_null(cache);
     assert_int_equal(
-        fc_hit_cache_read(cache, &one, write(text, 1, 9000), (struct fc_span){0}, &cached), FC_OK);
+        fc_hit_cache_read(cache, &one, write(text, 1, 9000), (struct fc_span){}, &cached), FC_OK);
     assert_true(is(cached->name, "Name 1")); /* it can be shown all the same */
     assert_null(fc_hit_cache_find(cache, &one));
     assert_int_equal(fc_hit_cache_bytes(cache), 0);
     assert_int_equal(
-        fc_hit_cache_read(cache, &two, write(text, 2, 9000), (struct fc_span){0}, &cached), FC_OK);
+        fc_hit_cache_read(cache, &two, write(text, 2, 9000), (struct fc_span){}, &cached), FC_OK);
     assert_true(is(cached->name, "Name 2"));
     fc_hit_cache_destroy(cache);
     free(text);
@@ -115,7 +115,7 @@ static void it_stays_within_its_bound(void **state)
 {
     enum { READS = 20000, OFTEN = 20 };
     char *text = malloc(TEXT_MAX), name[32];
-    struct fc_hit_cache *cache = fc_hit_cache_create(NULL);
+    struct fc_hit_cache *cache = fc_hit_cache_create(nullptr);
     uint64_t seed = 3;
     unsigned found = 0, missed = 0;
     size_t most = 0;
@@ -132,7 +132,7 @@ static void it_stays_within_its_bound(void **state)
         if (!cached) {
             struct fc_span plain = write(text, value, (unsigned)test_rng_below(&seed, 500));
             assert_int_equal(
-                fc_hit_cache_read(cache, &commitment, plain, (struct fc_span){0}, &cached), FC_OK);
+                fc_hit_cache_read(cache, &commitment, plain, (struct fc_span){}, &cached), FC_OK);
             assert_ptr_equal(fc_hit_cache_find(cache, &commitment), cached);
         }
         snprintf(name, sizeof name, "Name %u", (unsigned)value);
@@ -154,5 +154,5 @@ int main(void)
         cmocka_unit_test(large_ones_are_not_kept),
         cmocka_unit_test(it_stays_within_its_bound),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

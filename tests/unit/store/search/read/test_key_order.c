@@ -19,13 +19,13 @@ static void publish(struct world *world, const struct fc_test_party *party, unsi
         (void)snprintf(keys[i], sizeof keys[i], "urn:set:%u", number * EACH + i);
         fc_test_batch_put(&batch, keys[i], "{}");
     }
-    assert_ok(fc_test_publish(&world->node, party, &batch, NULL));
+    assert_ok(fc_test_publish(&world->node, party, &batch, nullptr));
     fc_test_batch_finish(&batch);
 }
 
 static int64_t time_of(struct world *world, const struct fc_query_document *document)
 {
-    struct fc_buf hold = {0};
+    struct fc_buf hold = {};
     struct fc_entry entry;
     uint64_t time_ms;
     assert_ok(fc_replica_entry(world->node.replica, &document->participant, &document->key_hash,
@@ -124,7 +124,7 @@ static void check_after(struct world *world, const struct fc_query_matches *inde
 static void check_arrivals(struct world *world, const struct fc_query_matches *index)
 {
     struct arrivals all = {.count = 0};
-    assert_ok(fc_replica_news(world->node.replica, &(struct fc_news_mark){0}, note_arrival, &all));
+    assert_ok(fc_replica_news(world->node.replica, &(struct fc_news_mark){}, note_arrival, &all));
     assert_int_equal(all.count, ALL);
     for (size_t i = 0; i < ALL; i++) {
         struct fc_news_mark mark = all.marks[i];
@@ -150,7 +150,7 @@ static void walks_agree_with_sorting(void **state)
     for (unsigned i = 0; i < BATCHES; i++)
         publish(&world, i % 30 == 9 ? &other : &world.acme, i);
     fc_query_init(&query);
-    assert_ok(fc_query_run_within(world.node.replica, &query, NULL, NULL, &docs, &result));
+    assert_ok(fc_query_run_within(world.node.replica, &query, nullptr, nullptr, &docs, &result));
     assert_int_equal(fc_docs_count(docs), ALL);
     for (uint32_t doc = 0; doc < ALL; doc += 5)
         fc_docs_remove(docs, doc);
@@ -202,7 +202,7 @@ static void only_changes_are_read_again(void **state)
     fc_test_batch_status(&batch, "urn:set:30", FC_STATUS_DEPRECATED);
     fc_test_batch_put(&batch, "urn:set:31", "[]");
     fc_test_batch_delete(&batch, "urn:set:32");
-    assert_ok(fc_test_publish(&world.node, &world.acme, &batch, NULL));
+    assert_ok(fc_test_publish(&world.node, &world.acme, &batch, nullptr));
     assert_int_equal(read_middle(&world), first + 3); /* two rows and one document */
     fc_test_batch_finish(&batch);
     world_finish(&world);
@@ -212,5 +212,5 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(walks_agree_with_sorting),
                                        cmocka_unit_test(only_changes_are_read_again)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

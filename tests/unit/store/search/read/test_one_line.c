@@ -21,7 +21,7 @@ static void make(uint64_t *rng, struct fc_buf *text, struct fc_buf *line)
 {
     static const char *const letters[] = {"a", "~", "\xc3\xa9", "\xe2\x82\xac"};
     static const char *const gaps[] = {" ", "  ", "\x7f", " \n\xc2\x85"};
-    struct fc_buf word = {0};
+    struct fc_buf word = {};
     bool full = false;
     fc_buf_text(text, test_rng_below(rng, 8) == 0 ? " " : "");
     for (uint32_t words = 1 + test_rng_below(rng, 70); words > 0; words--) {
@@ -47,7 +47,7 @@ static void whole_words_with_one_blank_between(void **state)
     assert_non_null(run);
     run->result = fc_run_result();
     for (unsigned round = 0; round < 5000; round++) {
-        struct fc_buf text = {0}, line = {0};
+        struct fc_buf text = {}, line = {};
         make(&rng, &text, &line);
         if (!fc_span_eq(fc_run_one_line(run, fc_buf_span(&text)), fc_buf_span(&line)))
             fail_msg("round %u: %.*s", round, (int)text.len, (const char *)text.data);
@@ -61,5 +61,5 @@ static void whole_words_with_one_blank_between(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(whole_words_with_one_blank_between)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

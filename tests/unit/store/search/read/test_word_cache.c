@@ -16,7 +16,7 @@ static void it_stays_within_its_bound(void **state)
     struct fc_docs *tiers[FC_TIERS] = {[FC_TIER_TEXT] = fc_docs_create()};
     uint32_t kept = 0;
     (void)state;
-    fc_cache_init(&cache, &fc_word_cache, NULL);
+    fc_cache_init(&cache, &fc_word_cache, nullptr);
     for (uint32_t i = 0; i < DOCS; i++)
         fc_docs_add(tiers[FC_TIER_TEXT], WORDS + 2 * i);
     fc_cache_enter(&cache, 1);
@@ -31,7 +31,7 @@ static void it_stays_within_its_bound(void **state)
         const struct fc_cached_postings *found = fc_cache_find(&cache, fc_span(&word, sizeof word));
         assert_true(!found ||
                     (!found->tiers[FC_TIER_NAME] && fc_docs_has(found->tiers[FC_TIER_TEXT], word)));
-        kept += found != NULL;
+        kept += found != nullptr;
     }
     assert_in_range(kept, WORDS / 4, WORDS / 2);
     fc_cache_enter(&cache, 2);
@@ -55,7 +55,7 @@ static void expect(struct world *world, const char *words, uint64_t total, const
         struct fc_query query;
         struct fc_query_result *result;
         fc_query_init(&query);
-        assert_ok(fc_query_parse(&query, fc_span_str(words), NULL));
+        assert_ok(fc_query_parse(&query, fc_span_str(words), nullptr));
         assert_ok(fc_query_run(world->node.replica, &query, &result));
         assert_int_equal(result->total, total);
         assert_true(!first || fc_span_eq(result->hits[0].name.text, fc_span_str(first)));
@@ -78,18 +78,18 @@ static void open_directly(struct fc_test_node *node, struct fc_cache_budget *bud
 
 static void searches_follow_commits(void **state)
 {
-    struct world world = {0};
+    struct world world = {};
     (void)state;
     world_init(&world, "caches", fc_test_backends[1]);
-    open_directly(&world.node, NULL);
+    open_directly(&world.node, nullptr);
     publish(&world, "https://x.example/1", "Zorblat north");
     expect(&world, "zorblat", 1, "Zorblat north");
     const struct fc_query_memory *memory = world.node.replica->searches.data;
     assert_true(memory->entries && memory->words.claim.bytes > 0);
     publish(&world, "https://x.example/2", "Zorblatek south");
-    expect(&world, "zorblat*", 2, NULL);
+    expect(&world, "zorblat*", 2, nullptr);
     expect(&world, "name:zorblatek", 1, "Zorblatek south");
-    expect(&world, "description:zorblatek", 0, NULL);
+    expect(&world, "description:zorblatek", 0, nullptr);
     world_merge(&world);
     publish(&world, "https://x.example/1", "Quimble north");
     expect(&world, "zorblat*", 1, "Zorblatek south");
@@ -105,7 +105,7 @@ static void search_as_reader(struct fc_reader *reader)
     assert_ok(fc_reader_begin(reader, &replica));
     fc_query_init(&query);
     query.facets = FC_FACETS_ALL;
-    assert_ok(fc_query_parse(&query, fc_span_str("zorblat storage"), NULL));
+    assert_ok(fc_query_parse(&query, fc_span_str("zorblat storage"), nullptr));
     assert_ok(fc_query_run(replica, &query, &result));
     assert_int_equal(result->total, 1);
     assert_true(fc_span_eq(result->hits[0].name.text, fc_span_str("Zorblat storage")));
@@ -117,7 +117,7 @@ static void readers_share_the_budget(void **state)
 {
     enum { READERS = 4 };
     struct fc_cache_budget budget = {.bytes_max = (size_t)8 * 1024 * 1024}; /* two entry caches */
-    struct world world = {0};
+    struct world world = {};
     struct fc_readers *readers;
     struct fc_reader *reader[READERS];
     (void)state;
@@ -140,7 +140,7 @@ static void readers_share_the_budget(void **state)
 
 static void an_entry_is_of_one_commit_and_document(void **state)
 {
-    struct fc_entry_cache *cache = fc_entry_cache_create(NULL);
+    struct fc_entry_cache *cache = fc_entry_cache_create(nullptr);
     struct fc_entry entry = {.version = 7, .key = fc_span_str("k"), .size = 9};
     struct fc_entry found;
     struct fc_index_doc place;
@@ -162,5 +162,5 @@ int main(void)
         cmocka_unit_test(readers_share_the_budget),
         cmocka_unit_test(an_entry_is_of_one_commit_and_document),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

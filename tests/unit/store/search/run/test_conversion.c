@@ -57,7 +57,7 @@ static void publish_offer(struct trial *trial, unsigned number)
 {
     const struct offer *offer = &trial->offers[number];
     char key[32];
-    struct fc_buf json = {0};
+    struct fc_buf json = {};
     (void)snprintf(key, sizeof key, "urn:x:%u", number);
     fc_buf_format(&json,
                   "{'@context':{'@vocab':'https://schema.org/'},'@id':'%s','@type':'Service',"
@@ -108,9 +108,9 @@ static void publish_rates(struct trial *trial, const struct fc_test_party *signe
                           double distortion)
 {
     const struct fc_list_entry list = {FC_RATES_URL, {trial->rates_ms, MAX_AGE_DAYS, false}};
-    struct fc_rates rates = {0};
-    struct fc_buf content = {0};
-    struct fc_test_batch batch = {0};
+    struct fc_rates rates = {};
+    struct fc_buf content = {};
+    struct fc_test_batch batch = {};
     fc_version version;
     for (unsigned i = CHF; i < CURRENCIES; i++)
         rates.per_euro[fc_currency_rank(codes[i])] = trial->per_euro[i] * distortion;
@@ -206,12 +206,12 @@ static unsigned list_expected(const struct trial *trial, const struct question *
 static void check_figure(const struct trial *trial, const struct question *question,
                          const struct offer *offer, const struct fc_query_hit *hit)
 {
-    struct fc_json_value *monthly = NULL;
+    struct fc_json_value *monthly = nullptr;
     const int64_t cents = cents_in(trial, offer, question, question->shown);
     if (hit->monthly.len > 0)
-        assert_ok(fc_json_parse(hit->monthly, &monthly, NULL));
+        assert_ok(fc_json_parse(hit->monthly, &monthly, nullptr));
     const struct fc_json_value *converted = fc_json_get(monthly, "converted");
-    assert_int_equal(converted != NULL, cents > 0 && offer->currency != question->shown);
+    assert_int_equal(converted != nullptr, cents > 0 && offer->currency != question->shown);
     if (converted)
         assert_int_equal(llround(fc_json_as_real(fc_json_get(converted, "amount")) * 100), cents);
     fc_json_free(monthly);
@@ -232,7 +232,7 @@ static void check_question(struct trial *trial, const struct question *question)
     char text[128], key[32];
     unsigned expected[OFFERS], at = 0;
     const unsigned count = list_expected(trial, question, expected);
-    struct fc_query_result *previous = NULL, *result;
+    struct fc_query_result *previous = nullptr, *result;
     write_query(question, text);
     do {
         struct fc_query query;
@@ -240,8 +240,8 @@ static void check_question(struct trial *trial, const struct question *question)
         query.limit = PAGE;
         query.collapse = question->collapses ? FC_COLLAPSE_PROVIDER : FC_COLLAPSE_NONE;
         query.now_ms = trial->rates_ms + ((uint64_t)question->day * DAY_MS) + 1;
-        query.cursor = previous ? previous->next : (struct fc_span){0};
-        assert_ok(fc_query_parse(&query, fc_span_str(text), NULL));
+        query.cursor = previous ? previous->next : (struct fc_span){};
+        assert_ok(fc_query_parse(&query, fc_span_str(text), nullptr));
         assert_ok(fc_query_run(trial->world.node.replica, &query, &result));
         for (uint32_t i = 0; i < result->hit_count; i++, at++) {
             (void)snprintf(key, sizeof key, "urn:x:%u", at < count ? expected[at] : OFFERS);
@@ -334,5 +334,5 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(converted_searches_agree_with_a_model),
                                        cmocka_unit_test(bounds_agree_with_the_converted_values)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

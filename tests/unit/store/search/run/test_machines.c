@@ -66,7 +66,7 @@ static void publish(struct trial *trial, unsigned number)
 {
     const struct offer *offer = &trial->offers[number];
     char key[32];
-    struct fc_buf json = {0};
+    struct fc_buf json = {};
     (void)snprintf(key, sizeof key, "urn:x:%u", number);
     fc_buf_format(
         &json,
@@ -123,7 +123,7 @@ static void publish_random(struct trial *trial, unsigned number)
 /* Reads all pages. */
 static void search(struct trial *trial, struct fc_span text, enum fc_collapse collapse)
 {
-    struct fc_query_result *previous = NULL, *result;
+    struct fc_query_result *previous = nullptr, *result;
     trial->hit_count = 0;
     do {
         struct fc_query query;
@@ -132,7 +132,7 @@ static void search(struct trial *trial, struct fc_span text, enum fc_collapse co
         query.limit = PAGE;
         query.collapse = collapse;
         query.attributes = FC_ATTRIBUTES_ALL;
-        query.cursor = previous ? previous->next : (struct fc_span){0};
+        query.cursor = previous ? previous->next : (struct fc_span){};
         assert_ok(fc_query_parse(&query, text, &fault));
         assert_ok(fc_query_run(trial->world.node.replica, &query, &result));
         for (uint32_t i = 0; i < result->hit_count; i++, trial->hit_count++) {
@@ -140,7 +140,7 @@ static void search(struct trial *trial, struct fc_span text, enum fc_collapse co
             char key[32];
             (void)snprintf(key, sizeof key, "%.*s", (int)hit->key.len, hit->key.data);
             assert_true(trial->hit_count < OFFERS);
-            trial->hits[trial->hit_count] = (unsigned)strtoul(key + strlen("urn:x:"), NULL, 10);
+            trial->hits[trial->hit_count] = (unsigned)strtoul(key + strlen("urn:x:"), nullptr, 10);
             trial->more[trial->hit_count] = hit->more;
             trial->distances[trial->hit_count] = hit->distance_km;
         }
@@ -208,7 +208,7 @@ static bool is_preferred(const struct offer *a, const struct offer *b)
 static void check_hits(const struct trial *trial, const bool *matches, enum fc_collapse collapse,
                        const char *text)
 {
-    unsigned total = 0, stated[FC_ATTRIBUTES] = {0};
+    unsigned total = 0, stated[FC_ATTRIBUTES] = {};
     for (unsigned i = 0; i < OFFERS; i++) {
         unsigned others = 0, times = 0;
         bool is_listed = matches[i];
@@ -247,7 +247,7 @@ static void check_random_query(struct trial *trial, unsigned round)
                    km = 20 + test_rng_below(&trial->rng, 400);
     const double latitude = 51.005, longitude = -0.995 + test_rng_below(&trial->rng, 4);
     const bool is_near = round % 3 == 0, descends = round % 2 == 0;
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     bool matches[OFFERS];
     for (unsigned i = 0; i < OFFERS; i++)
         matches[i] = !is_near || distance_km(&trial->offers[i], latitude, longitude) <= km;
@@ -302,5 +302,5 @@ static void random_machines_agree_with_a_scan(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(random_machines_agree_with_a_scan)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

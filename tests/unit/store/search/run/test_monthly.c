@@ -22,7 +22,7 @@ static const struct unit {
 
 enum { TIME_UNITS = 5, UNITS = sizeof units / sizeof units[0] };
 
-static const char *const places[PLACES] = {NULL, "DE", "FI"};
+static const char *const places[PLACES] = {nullptr, "DE", "FI"};
 
 struct plan {
     const struct unit *unit;
@@ -153,7 +153,7 @@ static void append_plan(struct fc_buf *json, const struct plan *plan, const char
 static void publish(struct world *world, const struct offer *offer, unsigned number)
 {
     char key[32];
-    struct fc_buf json = {0};
+    struct fc_buf json = {};
     (void)snprintf(key, sizeof key, "urn:x:%u", number);
     fc_buf_format(
         &json,
@@ -198,7 +198,7 @@ static void check_json(const struct trial *trial, unsigned number, struct fc_spa
 /* Reads all pages, and checks each hit's JSON. */
 static void search(struct trial *trial, const char *text)
 {
-    struct fc_query_result *previous = NULL, *result;
+    struct fc_query_result *previous = nullptr, *result;
     trial->hit_count = 0;
     do {
         struct fc_query query;
@@ -206,7 +206,7 @@ static void search(struct trial *trial, const char *text)
         fc_query_init(&query);
         query.limit = PAGE;
         query.now_ms = trial->now_ms;
-        query.cursor = previous ? previous->next : (struct fc_span){0};
+        query.cursor = previous ? previous->next : (struct fc_span){};
         assert_ok(fc_query_parse(&query, fc_span_str(text), &fault));
         assert_ok(fc_query_run(trial->world.node.replica, &query, &result));
         for (uint32_t i = 0; i < result->hit_count; i++) {
@@ -214,7 +214,7 @@ static void search(struct trial *trial, const char *text)
             (void)snprintf(key, sizeof key, "%.*s", (int)result->hits[i].key.len,
                            result->hits[i].key.data);
             assert_true(trial->hit_count < OFFERS);
-            trial->hits[trial->hit_count] = (unsigned)strtoul(key + strlen("urn:x:"), NULL, 10);
+            trial->hits[trial->hit_count] = (unsigned)strtoul(key + strlen("urn:x:"), nullptr, 10);
             check_json(trial, trial->hits[trial->hit_count++], result->hits[i].monthly);
         }
         trial->other_currencies = result->other_currencies;
@@ -249,7 +249,7 @@ static void check_filter(struct trial *trial, unsigned longest_term)
     const int64_t limit =
         cost_of_offer(&trial->offers[test_rng_below(&trial->rng, OFFERS)], trial->year).cents;
     const bool includes_limit = test_rng_below(&trial->rng, 2);
-    unsigned found[OFFERS] = {0}, in_francs = 0;
+    unsigned found[OFFERS] = {}, in_francs = 0;
     char text[96];
     if (limit == NO_COST)
         return;
@@ -319,5 +319,5 @@ static void random_plans_agree_with_the_reference(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(random_plans_agree_with_the_reference)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

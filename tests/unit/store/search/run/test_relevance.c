@@ -21,7 +21,7 @@ static struct fc_query_result *search(struct world *world, const char *text)
     struct fc_query query;
     struct fc_query_result *result;
     fc_query_init(&query);
-    assert_ok(fc_query_parse(&query, fc_span_str(text), NULL));
+    assert_ok(fc_query_parse(&query, fc_span_str(text), nullptr));
     assert_ok(fc_query_run(world->node.replica, &query, &result));
     return result;
 }
@@ -36,7 +36,7 @@ static void append(struct fc_buf *out, const char *before, struct fc_span text)
 static void expect(struct world *world, const char *text, const char *wanted)
 {
     struct fc_query_result *result = search(world, text);
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     for (uint32_t i = 0; i < result->hit_count; i++) {
         const struct fc_query_hit *hit = &result->hits[i];
         append(&out, hit->partial ? "~" : "", hit->key);
@@ -417,5 +417,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(an_entry_with_too_many_words_is_reported, set_up,
                                         tear_down),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -17,7 +17,7 @@
 static int setup(void **state)
 {
     struct world *world = calloc(1, sizeof *world);
-    struct fc_test_batch batch = {0};
+    struct fc_test_batch batch = {};
     fc_version version;
     if (!world)
         return -1;
@@ -67,15 +67,15 @@ static void expect_count(struct fc_test_node *node, const struct fc_hash *partic
 
 static void expect_unindexed(struct fc_test_node *node, const struct fc_hash *participant)
 {
-    expect(node, "", 2, NULL);
-    expect(node, "impostor", 0, NULL);
-    expect(node, "reading", 0, NULL);
+    expect(node, "", 2, nullptr);
+    expect(node, "impostor", 0, nullptr);
+    expect(node, "reading", 0, nullptr);
     expect(node, "key:" OFFER, 1, OFFER);
     expect(node, OFFER, 1, OFFER);
     expect(node, "key:" GROUP, 1, GROUP);
     expect(node, READING, 1, READING);
-    expect(node, "rain key:" OFFER, 0, NULL);
-    expect(node, "-key:" OFFER, 2, NULL);
+    expect(node, "rain key:" OFFER, 0, nullptr);
+    expect(node, "-key:" OFFER, 2, nullptr);
     expect_count(node, participant, 2);
     assert_int_equal(fc_test_verify(node, false), 0);
 }
@@ -103,15 +103,15 @@ static void a_full_sync_does_not_index_them(void **state)
 static void they_can_change_and_go(void **state)
 {
     struct world *world = *state;
-    struct fc_test_batch batch = {0};
+    struct fc_test_batch batch = {};
     fc_version version;
     fc_test_batch_delete(&batch, OFFER);
     fc_test_batch_status(&batch, GROUP, FC_STATUS_ENDED);
     fc_test_batch_put(&batch, READING, DATASET("Impostor"));
     assert_ok(fc_test_publish(&world->node, &world->acme, &batch, &version));
     fc_test_batch_finish(&batch);
-    expect(&world->node, "key:" OFFER, 0, NULL);
-    expect(&world->node, "impostor", 0, NULL);
+    expect(&world->node, "key:" OFFER, 0, nullptr);
+    expect(&world->node, "impostor", 0, nullptr);
     expect_count(&world->node, &world->acme.id, 2);
     assert_int_equal(fc_test_verify(&world->node, false), 0);
 }
@@ -123,5 +123,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_full_sync_does_not_index_them, setup, world_teardown),
         cmocka_unit_test_setup_teardown(they_can_change_and_go, setup, world_teardown),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

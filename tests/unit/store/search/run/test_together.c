@@ -75,7 +75,7 @@ static void expect(struct world *world, const char *words, const char *member, b
     fc_query_init(&query);
     query.together = together;
     query.sort = FC_QUERY_OLDEST;
-    assert_ok(fc_query_parse(&query, fc_span_str(words), NULL));
+    assert_ok(fc_query_parse(&query, fc_span_str(words), nullptr));
     if (member) {
         assert_ok(fc_query_clause(&query, false));
         assert_ok(fc_query_term(&query, FC_QUERY_PARTICIPANT, FC_QUERY_WORD, fc_span_str(member)));
@@ -97,9 +97,9 @@ static void the_publisher_is_shown(void **state)
     put(world, &world->portal, "https://portal.example/1", "Trees", KNOWN_AS("T1", CITY));
     put(world, &world->city, CITY "trees", "Trees", KNOWN_AS("T1", CITY));
     put(world, &world->city, CITY "trees/old", "Trees", KNOWN_AS("T0", CITY));
-    expect(world, "trees", NULL, false, 3,
+    expect(world, "trees", nullptr, false, 3,
            "https://portal.example/1 +0, " CITY "trees +0, " CITY "trees/old +0");
-    expect(world, "trees", NULL, true, 3, CITY "trees +1, " CITY "trees/old +0");
+    expect(world, "trees", nullptr, true, 3, CITY "trees +1, " CITY "trees/old +0");
     /* Each is found where it is asked for. */
     expect(world, "trees", "portal", true, 1, "https://portal.example/1 +1");
 }
@@ -110,12 +110,12 @@ static void nobody_gets_before_another(void **state)
     struct world *world = *state;
     put(world, &world->city, CITY "trees", "Trees", KNOWN_AS("T1", CITY));
     put(world, &world->rival, "https://rival.example/1", "Trees", KNOWN_AS("T1", CITY));
-    expect(world, "trees", NULL, true, 2, CITY "trees +1");
+    expect(world, "trees", nullptr, true, 2, CITY "trees +1");
     put(world, &world->rival, "https://rival.example/1", "Trees",
         KNOWN_AS("T1", "did:web:rival.example") MADE_OF(CITY "trees"));
-    expect(world, "trees", NULL, true, 2, CITY "trees +1");
+    expect(world, "trees", nullptr, true, 2, CITY "trees +1");
     put(world, &world->rival, CITY "trees", "Trees", KNOWN_AS("T1", "did:web:rival.example"));
-    expect(world, "trees", NULL, true, 3, CITY "trees +2");
+    expect(world, "trees", nullptr, true, 3, CITY "trees +2");
     expect(world, "trees", "city", true, 1, CITY "trees +2");
 }
 
@@ -126,7 +126,7 @@ static void who_was_here_first_is_shown_of_equals(void **state)
         KNOWN_AS("L1", "https://office.example/"));
     put(world, &world->rival, "https://rival.example/1", "Lakes",
         KNOWN_AS("L1", "https://office.example/"));
-    expect(world, "lakes", NULL, true, 2, "https://rival.example/1 +1");
+    expect(world, "lakes", nullptr, true, 2, "https://rival.example/1 +1");
 }
 
 /* Through a third that both belong to; under another name it is something else. */
@@ -139,7 +139,7 @@ static void copies_of_copies_belong_together(void **state)
         MADE_OF("https://portal.example/1"));
     put(world, &world->rival, "https://rival.example/2", "Trees by street", MADE_OF(CITY "trees"));
     /* The city and the portal are both named: the portal was here before. */
-    expect(world, "trees", NULL, true, 4,
+    expect(world, "trees", nullptr, true, 4,
            "https://portal.example/1 +2, https://rival.example/2 +0");
 }
 
@@ -159,7 +159,7 @@ static void pages_have_it_once(void **state)
         query.together = true;
         query.limit = 1;
         query.sort = (enum fc_query_sort)sort;
-        assert_ok(fc_query_parse(&query, fc_span_str("trees"), NULL));
+        assert_ok(fc_query_parse(&query, fc_span_str("trees"), nullptr));
         do {
             struct fc_query_result *result;
             assert_ok(fc_query_run(world->node.replica, &query, &result));
@@ -186,5 +186,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(pages_have_it_once, setup, teardown),
         cmocka_unit_test_setup_teardown(copies_of_copies_belong_together, setup, teardown),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

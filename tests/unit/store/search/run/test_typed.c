@@ -64,7 +64,7 @@ static void ask(struct world *world, struct asking *asking, const char *text, ch
         snprintf(query.language, sizeof query.language, "%s", asking->reader);
     if (asking->without)
         assert_ok(fc_query_decline(&query, fc_span_str(asking->without)));
-    assert_ok(fc_query_parse(&query, fc_span_str(text), NULL));
+    assert_ok(fc_query_parse(&query, fc_span_str(text), nullptr));
     if (asking->exact)
         fc_query_demand(&query);
     fc_query_result_destroy(asking->result);
@@ -100,7 +100,7 @@ static void words_are_found_in_all_languages(void **state)
 {
     struct world world;
     start(&world, *(const enum fc_test_backend *)*state);
-    const struct asking plain = {0}, exact = {.exact = true};
+    const struct asking plain = {}, exact = {.exact = true};
     expect(&world, plain, "Krankenhaus", "klinik hopital ziekenhuis ");
     expect(&world, plain, "hospitals", "klinik hopital ziekenhuis ");
     expect(&world, plain, "νοσοκομείο", "klinik hopital ziekenhuis ");
@@ -129,7 +129,7 @@ static void a_brand_is_no_fire(void **state)
 static void what_is_only_like_a_word_is_not_found(void **state)
 {
     struct world world;
-    const struct asking plain = {0};
+    const struct asking plain = {};
     start(&world, *(const enum fc_test_backend *)*state);
     expect(&world, plain, "Kinder", "");
     expect(&world, plain, "Wetter", "| tempo ");
@@ -140,7 +140,7 @@ static void what_is_only_like_a_word_is_not_found(void **state)
 static void names_that_the_page_shows_can_be_typed(void **state)
 {
     struct world world;
-    const struct asking plain = {0};
+    const struct asking plain = {};
     start(&world, *(const enum fc_test_backend *)*state);
     fc_test_publish_one(&world.node, &world.acme, "x:zoo",
                         "{\"type\":\"dcat:Dataset\",\"language\":\"pl\",\"country\":\"PL\","
@@ -158,7 +158,7 @@ static void names_that_the_page_shows_can_be_typed(void **state)
 static void small_words_and_one_too_many_empty_no_page(void **state)
 {
     struct world world;
-    const struct asking plain = {0};
+    const struct asking plain = {};
     start(&world, *(const enum fc_test_backend *)*state);
     expect(&world, plain, "Speicher für die Dateien", "speicher stockage ");
     expect(&world, plain, "wo finde ich ein Krankenhaus", "klinik hopital ziekenhuis ");
@@ -172,7 +172,7 @@ static void small_words_and_one_too_many_empty_no_page(void **state)
 static void what_nobody_has_is_looked_for_as_it_was_meant(void **state)
 {
     struct world world;
-    struct asking asking = {0};
+    struct asking asking = {};
     char found[256];
     start(&world, *(const enum fc_test_backend *)*state);
     expect(&world, asking, "Krankenhuas", "klinik hopital ziekenhuis "); /* not merged yet */
@@ -207,7 +207,7 @@ static void a_short_word_is_not_made_another_one(void **state)
 /* The word that replaced a misspelt one; empty if none did. */
 static void expect_spelling(struct world *world, const char *typed, const char *word)
 {
-    struct asking asking = {0};
+    struct asking asking = {};
     char found[256];
     ask(world, &asking, typed, found);
     assert_int_equal(asking.result->also_count, word[0] != '\0');
@@ -233,7 +233,7 @@ static void a_word_that_is_gone_is_not_suggested(void **state)
 static void a_long_word_may_have_two_mistakes(void **state)
 {
     struct world world;
-    const struct asking plain = {0};
+    const struct asking plain = {};
     start(&world, *(const enum fc_test_backend *)*state);
     fc_test_publish_one(&world.node, &world.acme, "x:zoo",
                         "{\"type\":\"ServiceOffering\",\"name\":\"Qxzzq7jx\"}");
@@ -266,7 +266,7 @@ static void the_nearest_word_is_found_among_many(void **state)
     fc_test_publish_one(&world.node, &world.acme, "x:zoo", content);
     world_merge(&world);
     for (unsigned i = WORDS; i < WORDS + 100; i++) {
-        struct asking asking = {0};
+        struct asking asking = {};
         struct fc_span typed = fc_span_str(words[i]);
         char found[256];
         unsigned least = 3;
@@ -290,7 +290,7 @@ static void the_nearest_word_is_found_among_many(void **state)
 static void what_is_published_next_is_found_as_well(void **state)
 {
     struct world world;
-    const struct asking plain = {0};
+    const struct asking plain = {};
     start(&world, *(const enum fc_test_backend *)*state);
     expect(&world, plain, "Krankenhaus", "klinik hopital ziekenhuis ");
     expect(&world, plain, "hospital", "klinik hopital ziekenhuis ");
@@ -307,7 +307,7 @@ static void what_is_published_next_is_found_as_well(void **state)
 static void words_that_stand_together_come_first(void **state)
 {
     struct world world;
-    struct asking asking = {0};
+    struct asking asking = {};
     char found[256];
     start(&world, *(const enum fc_test_backend *)*state);
     ask(&world, &asking, "zebra fishes", found);
@@ -318,9 +318,9 @@ static void words_that_stand_together_come_first(void **state)
 }
 
 #define BOTH(test)                                                                                 \
-    {#test " (memory)", test, NULL, NULL, &fc_test_backends[0]},                                   \
+    {#test " (memory)", test, nullptr, nullptr, &fc_test_backends[0]},                             \
     {                                                                                              \
-        #test " (lmdb)", test, NULL, NULL, &fc_test_backends[1]                                    \
+        #test " (lmdb)", test, nullptr, nullptr, &fc_test_backends[1]                              \
     }
 
 int main(void)
@@ -339,5 +339,5 @@ int main(void)
         BOTH(what_is_published_next_is_found_as_well),
         BOTH(words_that_stand_together_come_first),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -87,12 +87,12 @@ static void write_entry(struct world *world, enum home home, const struct fc_tes
 {
     struct fc_test_node *nodes[] = {&world->whole, &world->public, &world->untouched};
     for (unsigned i = 0; i < (home == PUBLIC ? COUNT(nodes) : 1); i++) {
-        struct fc_test_batch batch = {0};
+        struct fc_test_batch batch = {};
         if (content)
             fc_test_batch_put(&batch, key, content);
         else
             fc_test_batch_delete(&batch, key);
-        assert_ok(fc_test_publish(nodes[i], party, &batch, NULL));
+        assert_ok(fc_test_publish(nodes[i], party, &batch, nullptr));
         fc_test_batch_finish(&batch);
     }
     write_views(world, home, party, key, content);
@@ -131,7 +131,7 @@ static void write_offer(struct world *world, uint32_t number, bool keep)
              "\"dct:identifier\":\"i%u\",\"dcat:distribution\":{\"dct:format\":\"%s\"}%s%s}",
              tags[language], key, words[0], words[1], words[2], words[3], words[4], words[5],
              month % 2, PICK(formats), date, publisher);
-    write_entry(world, home, &world->parties[number % PARTIES], key, keep ? content : NULL);
+    write_entry(world, home, &world->parties[number % PARTIES], key, keep ? content : nullptr);
     world->last = keep ? home : world->last;
 }
 
@@ -279,7 +279,7 @@ static void expect_views(const struct world *world, const struct fc_query_result
         char key[64];
         snprintf(key, sizeof key, "%.*s", TEXT(result->hits[i].key));
         enum home home =
-            key[0] == 'u' ? world->homes[strtoul(strrchr(key, ':') + 1, NULL, 10)] : PUBLIC;
+            key[0] == 'u' ? world->homes[strtoul(strrchr(key, ':') + 1, nullptr, 10)] : PUBLIC;
         assert_int_equal(result->hits[i].view, home == BOTH ? FIRST : home);
     }
 }
@@ -288,13 +288,13 @@ static void expect_views(const struct world *world, const struct fc_query_result
 static void expect_same(struct world *world, const char *text, struct fc_query *query, size_t views,
                         struct fc_replica *one, unsigned pages)
 {
-    struct fc_query_result *ours = NULL, *theirs = NULL;
+    struct fc_query_result *ours = nullptr, *theirs = nullptr;
     for (unsigned page = 0; page < pages && (page == 0 || ours->next.len > 0); page++) {
         struct fc_query_result *last_ours = ours, *last_theirs = theirs;
         query->offset = page > 0 ? 0 : query->offset;
-        query->cursor = page > 0 ? ours->next : (struct fc_span){0};
+        query->cursor = page > 0 ? ours->next : (struct fc_span){};
         assert_ok(fc_query_run_with(world->public.replica, world->views, views, query, &ours));
-        query->cursor = page > 0 ? theirs->next : (struct fc_span){0};
+        query->cursor = page > 0 ? theirs->next : (struct fc_span){};
         assert_ok(fc_query_run(one, query, &theirs));
         char *got = print_result(ours), *wanted = print_result(theirs);
         if (strcmp(got, wanted) != 0) {
@@ -363,7 +363,7 @@ static void compare_searches(struct world *world, unsigned count)
         for (uint32_t words = test_rng_below(&world->rng, 4), len = 0; words > 0; words--)
             len += (uint32_t)snprintf(text + len, sizeof text - len, "%s ", any_term(world));
         fc_query_init(&query);
-        assert_ok(fc_query_parse(&query, fc_span_str(text), NULL));
+        assert_ok(fc_query_parse(&query, fc_span_str(text), nullptr));
         if (test_rng_below(&world->rng, 5) == 0) {
             assert_ok(fc_query_choice(&query));
             assert_ok(fc_query_term(&query, FC_QUERY_FORMAT, FC_QUERY_EQUAL, fc_span_str("csv")));
@@ -386,7 +386,7 @@ static void compare_all_pages(struct world *world, const char *text, uint32_t li
     for (unsigned sort = 0; sort <= FC_QUERY_MODIFIED_UP; sort++) {
         struct fc_query query;
         fc_query_init(&query);
-        assert_ok(fc_query_parse(&query, fc_span_str(text), NULL));
+        assert_ok(fc_query_parse(&query, fc_span_str(text), nullptr));
         query.sort = (enum fc_query_sort)sort;
         query.limit = limit;
         query.snippets = false;
@@ -457,7 +457,7 @@ static struct fc_query_result *search(struct world *world, size_t views, const c
     struct fc_query query;
     struct fc_query_result *result;
     fc_query_init(&query);
-    assert_ok(fc_query_parse(&query, fc_span_str(text), NULL));
+    assert_ok(fc_query_parse(&query, fc_span_str(text), nullptr));
     query.facets = 1u << FC_FACET_RESTRICTED;
     assert_ok(fc_query_run_with(world->public.replica, world->views, views, &query, &result));
     return result;
@@ -489,7 +489,7 @@ static void restricted_is_a_filter_and_a_facet(void **state)
     assert_non_null(strstr(text, "\nrestricted yes yes 3\nrestricted no no 1\n"));
     free(text);
     fc_query_result_destroy(result);
-    write_views(world, FIRST, &world->parties[1], "urn:offer:1", NULL);
+    write_views(world, FIRST, &world->parties[1], "urn:offer:1", nullptr);
     result = search(world, 2, "key:urn:offer:1");
     assert_int_equal(result->total, 1);
     assert_int_equal(result->hits[0].view, 2);
@@ -534,5 +534,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(restricted_is_a_filter_and_a_facet, setup, teardown),
         cmocka_unit_test_setup_teardown(a_cursor_belongs_to_its_views, setup, teardown),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

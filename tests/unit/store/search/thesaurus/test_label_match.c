@@ -45,7 +45,7 @@ static int set_up(void **state)
     (void)state;
     assert_int_equal(fc_stemmer_create(&stemmer), FC_OK);
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
-    assert_int_equal(fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(turtle), NULL, NULL, &fault),
+    assert_int_equal(fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(turtle), nullptr, nullptr, &fault),
                      FC_OK);
     assert_true(fc_skos_prune(rdf) > 0);
     assert_int_equal(fc_skos_read(rdf, &thesaurus), FC_OK);
@@ -74,7 +74,7 @@ static struct fc_span english_name(uint32_t concept)
 /* `wanted` has "name/words covered " for each concept. */
 static void expect(const char *query, const char *wanted)
 {
-    struct fc_expansion_word words[FC_EXPANSION_WORDS_MAX] = {0};
+    struct fc_expansion_word words[FC_EXPANSION_WORDS_MAX] = {};
     struct fc_label_match matches[FC_EXPANSION_WORDS_MAX];
     struct fc_word_reader reader = fc_word_reader(fc_span_str(query));
     size_t count = 0, len = 0;
@@ -153,7 +153,7 @@ static void labels_need_no_spelling_correction(void **state)
     assert_true(fc_label_has_word(thesaurus, stemmer, fc_span_str("sable")));
     assert_true(fc_label_has_word(thesaurus, stemmer, fc_span_str("molche")));
     assert_false(fc_label_has_word(thesaurus, stemmer, fc_span_str("mulch")));
-    assert_false(fc_label_has_word(NULL, stemmer, fc_span_str("sable")));
+    assert_false(fc_label_has_word(nullptr, stemmer, fc_span_str("sable")));
 }
 
 int main(void)

@@ -29,7 +29,7 @@ static void vectors(void **state)
         {"foobar", "Zm9vYmFy", "Zm9vYmFy"},
         {"\xfb\xff\xbf", "+/+/", "-_-_"},
     };
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         fc_base64_encode(fc_span_str(rows[i].plain), &out);
         expect(&out, rows[i].padded);
@@ -50,7 +50,7 @@ static void what_is_none_is_refused(void **state)
         "Z",     "Zm9vY",  "Zg=",    "Zg===", "Zm9v=", "Zm9v====", "=",
         "=Zm9v", "Zm=9v=", "Zm9v\n", "Zm 8=", "-_-_",  "Zh==",     "Zm9=",
     };
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
         assert_int_equal(fc_base64_decode(fc_span_str(texts[i]), &out), FC_E_FORMAT);
     assert_int_equal(fc_base64_decode(fc_span_str("Zm9\xff"), &out), FC_E_FORMAT);
@@ -65,5 +65,5 @@ int main(void)
         cmocka_unit_test(vectors),
         cmocka_unit_test(what_is_none_is_refused),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -14,7 +14,7 @@
 static bool comes_out_as_it_is(struct fc_span text, size_t len)
 {
     struct fc_json_value *value;
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     bool is = fc_json_load(text, &value) == FC_OK;
     if (is) {
         assert_int_equal(fc_json_dump(value, &out), FC_OK);
@@ -103,5 +103,5 @@ int main(void)
         cmocka_unit_test(what_is_compact),
         cmocka_unit_test(of_any_text),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -29,13 +29,13 @@ static char letter(enum fc_err err)
 /* `wanted` has a letter each for view_read, strict and lenient view_load, parse and load. */
 static void expect(struct fc_span text, const char *wanted)
 {
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     struct fc_error fault;
     struct fc_error strict;
     struct fc_json_value *parsed, *loaded;
     const struct fc_json_view *view;
     char found[6] = "";
-    found[0] = letter(fc_json_view_read(&arena, text, NULL, &view, &fault));
+    found[0] = letter(fc_json_view_read(&arena, text, nullptr, &view, &fault));
     found[1] = letter(fc_json_view_load(&arena, text, true, &view, &strict));
     found[2] = letter(fc_json_view_load(&arena, text, false, &view, &strict));
     found[3] = letter(fc_json_parse(text, &parsed, &fault));
@@ -86,7 +86,7 @@ static void each_has_its_nesting_limit(void **state)
     };
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        struct fc_buf text = {0};
+        struct fc_buf text = {};
         for (unsigned level = 0; level < rows[i].depth; level++)
             fc_buf_text(&text, "[");
         fc_buf_text(&text, rows[i].inner);
@@ -102,7 +102,7 @@ static void assert_same(const struct fc_json_value *ours, json_t *theirs)
     const struct fc_json_value *member;
     const char *name;
     json_t *other;
-    void *cursor = NULL;
+    void *cursor = nullptr;
     assert_non_null(ours);
     assert_int_equal(fc_json_kind(ours) == FC_JSON_INT, json_is_integer(theirs));
     assert_int_equal(fc_json_as_bool(ours), json_is_true(theirs));
@@ -133,7 +133,7 @@ static bool compare(struct fc_span text)
     if (!theirs && json_error_code(&error) == json_error_numeric_overflow)
         return false;
     assert_int_equal(fc_json_load(text, &ours), theirs ? FC_OK : FC_E_JSON);
-    bool accepted = theirs != NULL;
+    bool accepted = theirs != nullptr;
     if (accepted)
         assert_same(ours, theirs);
     fc_json_free(ours);
@@ -146,7 +146,7 @@ static void the_last_duplicate_takes_the_first_place(void **state)
     uint64_t rng = 7;
     (void)state;
     for (uint32_t count = 1; count < 300; count++) {
-        struct fc_buf text = {0};
+        struct fc_buf text = {};
         for (uint32_t i = 0; i < count; i++) {
             char member[40];
             (void)snprintf(member, sizeof member, "%c\"k%u\":[%u]", i > 0 ? ',' : '{',
@@ -188,5 +188,5 @@ int main(void)
         cmocka_unit_test(the_last_duplicate_takes_the_first_place),
         cmocka_unit_test(damaged_texts_load_as_with_jansson),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

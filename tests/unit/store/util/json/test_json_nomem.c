@@ -23,7 +23,7 @@ static enum fc_err canonical(struct fc_buf *out)
 static enum fc_err built(struct fc_buf *out)
 {
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_embed(json, "document", fc_span_str(text));
     fc_json_hex(json, "hex", text, 20);
     fc_json_end(json);
@@ -37,11 +37,11 @@ static void every_allocation(void **state)
     (void)state;
     static enum fc_err (*const ways[])(struct fc_buf *out) = {canonical, built};
     for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++) {
-        struct fc_buf whole = {0};
+        struct fc_buf whole = {};
         assert_int_equal(ways[i](&whole), FC_OK);
         uint64_t at = 0;
         for (int failed = 1; failed; at++) {
-            struct fc_buf out = {0};
+            struct fc_buf out = {};
             nomem_fail(at);
             enum fc_err err = ways[i](&out);
             failed = nomem_stop();
@@ -57,5 +57,5 @@ static void every_allocation(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(every_allocation)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -17,7 +17,7 @@
 static struct fc_json_value *parse(const char *text)
 {
     struct fc_json_value *value;
-    assert_int_equal(fc_json_parse(fc_span_str(text), &value, NULL), FC_OK);
+    assert_int_equal(fc_json_parse(fc_span_str(text), &value, nullptr), FC_OK);
     return value;
 }
 
@@ -53,14 +53,14 @@ static void mistakes_are_named_where_they_are(void **state)
     };
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         struct fc_json_value *value;
-        struct fc_error fault = {0};
+        struct fc_error fault = {};
         struct fc_span text = fc_span_str(rows[i].text);
         assert_int_equal(fc_json_parse(text, &value, &fault), FC_E_JSON);
         assert_null(value);
         assert_int_equal(fault.line, rows[i].line);
         if (!strstr(fault.text, rows[i].says))
             fail_msg("%s: %s", rows[i].text, fault.text);
-        assert_int_equal(fc_json_parse(text, &value, NULL), FC_E_JSON);
+        assert_int_equal(fc_json_parse(text, &value, nullptr), FC_E_JSON);
     }
 }
 
@@ -80,7 +80,8 @@ static void text_is_read_as_programs_save_it(void **state)
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         struct fc_json_value *value;
         uint64_t number;
-        assert_int_equal(fc_json_parse(fc_span(rows[i].bytes, rows[i].len), &value, NULL), FC_OK);
+        assert_int_equal(fc_json_parse(fc_span(rows[i].bytes, rows[i].len), &value, nullptr),
+                         FC_OK);
         assert_int_equal(fc_json_get_uint(value, "a", &number), FC_OK);
         assert_int_equal(number, 1);
         fc_json_free(value);
@@ -113,19 +114,19 @@ static void what_is_not_there_is_nothing(void **state)
     (void)state;
     struct fc_json_value *list = parse("[1]");
     const struct fc_json_value *value = list;
-    void *cursor = NULL;
+    void *cursor = nullptr;
     assert_null(fc_json_at(list, 1));
     assert_null(fc_json_get(list, "a"));
     assert_null(fc_json_next(list, &cursor, &value));
     assert_null(value);
-    assert_int_equal(fc_json_kind(NULL), FC_JSON_NONE);
-    assert_int_equal(fc_json_count(NULL), 0);
+    assert_int_equal(fc_json_kind(nullptr), FC_JSON_NONE);
+    assert_int_equal(fc_json_count(nullptr), 0);
     assert_int_equal(fc_json_count(fc_json_at(list, 0)), 0);
-    assert_null(fc_json_get(NULL, "a"));
-    assert_null(fc_json_get_text(NULL, "a"));
+    assert_null(fc_json_get(nullptr, "a"));
+    assert_null(fc_json_get_text(nullptr, "a"));
     assert_null(fc_json_as_text(fc_json_at(list, 0)));
     fc_json_free(list);
-    fc_json_free(NULL);
+    fc_json_free(nullptr);
 }
 
 static void members_come_in_the_order_written(void **state)
@@ -134,7 +135,7 @@ static void members_come_in_the_order_written(void **state)
     static const char *const names[] = {"z", "a", "m", "0", ""};
     struct fc_json_value *object = parse("{\"z\":0,\"a\":1,\"m\":2,\"0\":3,\"\":4}");
     const struct fc_json_value *value;
-    void *cursor = NULL;
+    void *cursor = nullptr;
     int64_t at = 0;
     for (const char *name; (name = fc_json_next(object, &cursor, &value)); at++) {
         assert_string_equal(name, names[at]);
@@ -193,13 +194,13 @@ static void values_stay_what_they_were(void **state)
         "[\"caf\xc3\xa9 \\\" \\\\ / \\n \\u0001\"]",
     };
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
-        struct fc_buf out = {0};
+        struct fc_buf out = {};
         struct fc_json_value *value = parse(texts[i]);
         assert_int_equal(fc_json_dump(value, &out), FC_OK);
         expect(&out, texts[i]);
         fc_json_free(value);
         struct fc_json *json = fc_json_create();
-        fc_json_embed(json, NULL, fc_span_str(texts[i]));
+        fc_json_embed(json, nullptr, fc_span_str(texts[i]));
         assert_int_equal(fc_json_write(json, &out), FC_OK);
         expect(&out, texts[i]);
         fc_json_destroy(json);
@@ -209,11 +210,11 @@ static void values_stay_what_they_were(void **state)
 static void people_get_lines(void **state)
 {
     (void)state;
-    char *text = NULL;
+    char *text = nullptr;
     size_t size = 0;
     FILE *memory = open_memstream(&text, &size);
     struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
+    fc_json_object(json, nullptr);
     fc_json_embed(json, "price", fc_span_str("19.99"));
     fc_json_embed(json, "list", fc_span_str("[1,{\"a\":[]},{}]"));
     assert_int_equal(fc_json_print(json, memory, true), FC_OK);
@@ -231,8 +232,8 @@ static void a_full_disk_is_told(void **state)
     struct fc_json *json = fc_json_create();
     if (!full)
         skip_because("this machine has no /dev/full");
-    setvbuf(full, NULL, _IONBF, 0);
-    fc_json_bool(json, NULL, true);
+    setvbuf(full, nullptr, _IONBF, 0);
+    fc_json_bool(json, nullptr, true);
     assert_int_equal(fc_json_print(json, full, false), FC_E_IO);
     fc_json_destroy(json);
     fclose(full);
@@ -251,5 +252,5 @@ int main(void)
         cmocka_unit_test(people_get_lines),
         cmocka_unit_test(a_full_disk_is_told),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -103,5 +103,5 @@ int main(void)
         cmocka_unit_test(only_valid_documents_are_regular),
         cmocka_unit_test(jansson_accepts_what_is_regular),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

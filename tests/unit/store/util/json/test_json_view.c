@@ -15,12 +15,12 @@
 /* The same value again in canonical form. */
 static void reads_as(const char *text, const char *canonical)
 {
-    struct fc_arena arena = {0};
-    struct fc_buf out = {0};
+    struct fc_arena arena = {};
+    struct fc_buf out = {};
     const struct fc_json_view *value;
     struct fc_error fault;
     struct fc_error why;
-    if (fc_json_view_read(&arena, fc_span_str(text), NULL, &value, &fault) != FC_OK)
+    if (fc_json_view_read(&arena, fc_span_str(text), nullptr, &value, &fault) != FC_OK)
         fail_msg("%s\n%u:%u: %s", text, fault.line, fault.column, fault.text);
     assert_int_equal(fc_jcs_write_view(value, &out, &why), FC_OK);
     if (!fc_span_eq(fc_buf_span(&out), fc_span_str(canonical)))
@@ -72,11 +72,11 @@ static void what_is_none_is_told_with_its_place(void **state)
     };
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        struct fc_arena arena = {0};
+        struct fc_arena arena = {};
         const struct fc_json_view *value;
         struct fc_error fault;
         enum fc_err err =
-            fc_json_view_read(&arena, fc_span_str(rows[i].text), NULL, &value, &fault);
+            fc_json_view_read(&arena, fc_span_str(rows[i].text), nullptr, &value, &fault);
         if (err != FC_E_JSON || !fault.text[0] || (rows[i].line && fault.line != rows[i].line))
             fail_msg("%s\n%s %u: %s", rows[i].text, fc_err_name(err), fault.line, fault.text);
         fc_arena_finish(&arena);
@@ -101,8 +101,8 @@ static void names_stand_once(void **state)
     (void)state;
     for (int count = 1; count < 500; count = count * 3 + 1) {
         for (int twice = 0; twice < 4; twice++) {
-            struct fc_arena arena = {0};
-            struct fc_buf text = {0};
+            struct fc_arena arena = {};
+            struct fc_buf text = {};
             const struct fc_json_view *value;
             struct fc_error fault;
             char one[32];
@@ -116,7 +116,7 @@ static void names_stand_once(void **state)
             }
             int len = snprintf(one, sizeof one, "\"name %d\":0}", twice & 1 ? middle : -1);
             fc_buf_append(&text, one, (size_t)len);
-            assert_int_equal(fc_json_view_read(&arena, fc_buf_span(&text), NULL, &value, &fault),
+            assert_int_equal(fc_json_view_read(&arena, fc_buf_span(&text), nullptr, &value, &fault),
                              twice & 1 ? FC_E_JSON : FC_OK);
             fc_buf_finish(&text);
             fc_arena_finish(&arena);
@@ -127,7 +127,7 @@ static void names_stand_once(void **state)
 static void several_in_one_text(void **state)
 {
     static const char text[] = "{\"a\":\n\"b\"} \n [7]";
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     const struct fc_json_view *value;
     struct fc_error fault;
     size_t used;
@@ -156,5 +156,5 @@ int main(void)
         cmocka_unit_test(names_stand_once),
         cmocka_unit_test(several_in_one_text),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

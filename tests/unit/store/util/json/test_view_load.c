@@ -44,11 +44,11 @@ static bool compare(const char *bytes, size_t len)
     const struct fc_span text = fc_span(bytes, len);
     struct fc_error fault;
     struct fc_error view_fault;
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     const struct fc_json_view *view, *loaded;
     bool accepted = fc_json_view_load(&arena, text, true, &loaded, &fault) == FC_OK;
     if (accepted && (fc_strict_check(text, &fault) != FC_OK ||
-                     fc_json_view_read(&arena, text, NULL, &view, &view_fault) != FC_OK ||
+                     fc_json_view_read(&arena, text, nullptr, &view, &view_fault) != FC_OK ||
                      !same(loaded, loaded, view, text)))
         fail_msg("loading and reading differ: %.*s", (int)len, bytes);
     fc_arena_finish(&arena);
@@ -67,12 +67,12 @@ static void lenient_loading_accepts_more(void **state)
         {"{\"a\":\"\xc0\x80\"}", "\xc0\x80"},
         {"{\v\"a\":\f\"x\"}", "x"},
         {"{\"a\":\"x\"} \"unclosed", "x"},
-        {"{\"a\":\"x\"} \"closed\"", NULL},
-        {"{\"a\":\"\xc3\"}", NULL},
-        {"{\"a\":\"x\"}\xff", NULL},
+        {"{\"a\":\"x\"} \"closed\"", nullptr},
+        {"{\"a\":\"\xc3\"}", nullptr},
+        {"{\"a\":\"x\"}\xff", nullptr},
     };
     struct fc_error fault;
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     const struct fc_json_view *root;
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
@@ -96,7 +96,7 @@ static void duplicates_are_found_in_objects_of_any_size(void **state)
         assert_true(compare(text, len + (size_t)sprintf(text + len, "\"last\":1}")));
         assert_false(compare(text, len + (size_t)sprintf(text + len, "\"k%u\":2}", count / 2)));
         struct fc_error fault;
-        struct fc_arena arena = {0};
+        struct fc_arena arena = {};
         const struct fc_json_view *root;
         uint32_t members = 0;
         assert_int_equal(fc_json_view_load(&arena, fc_span_str(text), false, &root, &fault), FC_OK);
@@ -189,7 +189,7 @@ static void members_are_found_by_either_name(void **state)
                  {"z/b", 5, 5},   {"c", 0, 0},     {"@c", 6, 6},    {"", 7, 7},
                  {"title", 8, 8}, {"tithe", 9, 9}, {"titan", 0, 0}, {"x:", 10, 10}};
     struct fc_error fault;
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     const struct fc_json_view *root;
     (void)state;
     assert_int_equal(fc_json_view_load(&arena, fc_span_str(text), true, &root, &fault), FC_OK);
@@ -213,5 +213,5 @@ int main(void)
         cmocka_unit_test(duplicates_are_found_in_objects_of_any_size),
         cmocka_unit_test(members_are_found_by_either_name),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -22,7 +22,7 @@ static void create(const char *name)
 static void lists(const char *path, const char *pattern, const char *expected)
 {
     struct fc_directory files;
-    struct fc_buf paths = {0};
+    struct fc_buf paths = {};
     assert_int_equal(fc_directory_list(path, pattern, &files), FC_OK);
     for (size_t i = 0; i < files.count; i++) {
         assert_string_equal(files.entries[i].name, strrchr(files.entries[i].path, '/') + 1);
@@ -71,5 +71,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(what_is_no_directory_fails_or_is_empty, tempdir_setup,
                                         tempdir_teardown),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

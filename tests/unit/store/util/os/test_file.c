@@ -22,7 +22,7 @@
 
 static void holds(const char *path, const char *expected)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     assert_int_equal(fc_file_read(path, 4096, &bytes), FC_OK);
     assert_true(fc_span_eq(fc_buf_span(&bytes), fc_span_str(expected)));
     fc_buf_finish(&bytes);
@@ -45,7 +45,7 @@ static void a_file_is_read_up_to_its_bound(void **state)
 {
     static const size_t sizes[] = {0, 1, 65535, 65536, 65537, 200000};
     char *path = tempdir_path(*state, "file");
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     for (size_t i = 0; i < sizeof sizes / sizeof sizes[0]; i++) {
         uint8_t *data = malloc(sizes[i] + 1);
         assert_non_null(data);
@@ -67,7 +67,7 @@ static void a_file_is_read_up_to_its_bound(void **state)
 
 static void what_cannot_be_read(void **state)
 {
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     char *path = tempdir_path(*state, "none");
     assert_int_equal(fc_file_read(path, 10, &bytes), FC_E_MISSING);
     assert_int_equal(fc_file_read(*state, 10, &bytes), FC_E_IO);
@@ -159,7 +159,7 @@ static int write_on_a_full_disk(void *dir)
     (void)!fwrite(much, 1, sizeof much, draft.stream);
     (void)!fputc('a', draft.stream);
     CHILD_CHECK(fc_file_draft_close(&draft, 0600, true) != FC_OK);
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     CHILD_CHECK(fc_file_read(path, 10, &bytes) == FC_OK);
     CHILD_CHECK(fc_span_eq(fc_buf_span(&bytes), fc_span_str("old")));
     fc_buf_finish(&bytes);
@@ -179,7 +179,7 @@ static void a_full_disk_leaves_the_old_file(void **state)
 static int copy_standard(void *dir)
 {
     char *from = tempdir_path(dir, "from"), *to = tempdir_path(dir, "to");
-    struct fc_buf bytes = {0};
+    struct fc_buf bytes = {};
     CHILD_CHECK(fc_file_write(from, fc_span_str("through\n"), 0600, true) == FC_OK);
     CHILD_CHECK(dup2(open(from, O_RDONLY | O_CLOEXEC), STDIN_FILENO) == STDIN_FILENO);
     CHILD_CHECK(dup2(open(to, O_WRONLY | O_CREAT | O_CLOEXEC, 0600), STDOUT_FILENO) ==
@@ -218,5 +218,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_dash_is_standard_input_and_output, tempdir_setup,
                                         tempdir_teardown),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

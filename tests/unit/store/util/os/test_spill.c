@@ -25,7 +25,7 @@ enum {
 
 static void grows_and_rests(void **state)
 {
-    uint32_t *list = NULL;
+    uint32_t *list = nullptr;
     size_t count = 0, cap = 0;
     double before = own_memory("RssAnon:");
     (void)state;
@@ -46,7 +46,7 @@ static void grows_and_rests(void **state)
 /* Whoever expects a little at a time does not have it moved each time. */
 static void room_is_made_at_once(void **state)
 {
-    uint32_t *list = NULL;
+    uint32_t *list = nullptr;
     size_t cap = 0;
     (void)state;
     fc_spill_expect(list, 1000, cap);
@@ -94,7 +94,7 @@ static void texts_have_no_end(void **state)
     enum { BLOCKS = 100 };
     static char block[MIB];
     char *folder = tempdir_create(), *path = tempdir_path(folder, "text");
-    struct fc_spill_text text = {0};
+    struct fc_spill_text text = {};
     FILE *file = fopen(path, "we");
     (void)state;
     assert_non_null(file);
@@ -163,5 +163,5 @@ int main(void)
         cmocka_unit_test(needs_no_disk),        cmocka_unit_test(leaves_nothing),
         cmocka_unit_test(texts_have_no_end),    cmocka_unit_test(keeps_to_a_budget),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -80,5 +80,5 @@ int main(void)
         cmocka_unit_test(harmless_values),
         cmocka_unit_test(a_long_value_is_in_doubt),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -67,5 +67,5 @@ int main(void)
         cmocka_unit_test(html_is_read_as_text),
         cmocka_unit_test(unclosed_tags_are_read_in_one_pass),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -50,7 +50,7 @@ static void the_nearest_double_takes_their_place(void **state)
     static const char text[] = "{\"a\\\\\":18446744073709551615,\"1e400\":[-1e400,7,1e308,-0]}";
     static const char wanted[] = "{\"a\\\\\":1.84467440737095516e+19,\"1e400\":"
                                  "[-1.79769313486231571e+308,7,1e308,-0]}";
-    struct fc_buf out = {0};
+    struct fc_buf out = {};
     (void)state;
     assert_int_equal(fc_numbers_bring_in(fc_span_str(text), &out), FC_OK);
     assert_true(fc_span_eq(fc_buf_span(&out), fc_span_str(wanted)));
@@ -69,5 +69,5 @@ int main(void)
         cmocka_unit_test(other_faults_stay),
         cmocka_unit_test(the_nearest_double_takes_their_place),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

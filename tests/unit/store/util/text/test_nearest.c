@@ -10,17 +10,13 @@
 static void a_slip_of_the_hand_is_understood(void **state)
 {
     (void)state;
-    static const char *const names[] = {"crash", "churn", "restart", "heal", "disk-full", NULL};
+    static const char *const names[] = {"crash", "churn", "restart", "heal", "disk-full", nullptr};
     static const struct {
         const char *typed, *meant;
     } cases[] = {
-        {"crahs", "crash"},
-        {"chrun", "churn"},
-        {"diskfull", "disk-full"},
-        {"restarts", "restart"},
-        {"earthquake", NULL},
-        {"", NULL},
-        {"xx", NULL},
+        {"crahs", "crash"},      {"chrun", "churn"},      {"diskfull", "disk-full"},
+        {"restarts", "restart"}, {"earthquake", nullptr}, {"", nullptr},
+        {"xx", nullptr},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         const char *near = fc_nearest_of(cases[i].typed, names);
@@ -34,5 +30,5 @@ static void a_slip_of_the_hand_is_understood(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(a_slip_of_the_hand_is_understood)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

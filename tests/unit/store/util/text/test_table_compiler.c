@@ -87,5 +87,5 @@ int main(void)
         cmocka_unit_test(names_are_folded_as_the_table_asks),
         cmocka_unit_test(mistakes_are_reported_with_their_line),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -30,5 +30,5 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(themes_are_one_however_they_are_written),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

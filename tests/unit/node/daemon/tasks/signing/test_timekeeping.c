@@ -16,7 +16,7 @@ static const uint64_t minute_us = 60000000;
 
 static bool is_paused(struct fc_timekeeping *watch, const struct fc_config *config)
 {
-    struct fc_conditions conditions = {0};
+    struct fc_conditions conditions = {};
     watch->next_us = watch->report_us = 0;
     assert_false(fc_timekeeping_run(watch, config));
     fc_board_read(watch->log->board, &conditions);
@@ -36,7 +36,7 @@ static void a_pause_is_reported_after_15_minutes(void **state)
     struct fc_gate *gate = &home.service.gate;
     assert_int_equal(fc_config_default(&config), FC_OK);
     fc_test_home_init(&home, false);
-    core_node_init(&node, &home.fed, &home.party, (struct fc_core_config){0});
+    core_node_init(&node, &home.fed, &home.party, (struct fc_core_config){});
     home.service.core = node.core;
     home.service.node_key = home.party.node.pub;
     home.service.expects_peers = true;
@@ -61,5 +61,5 @@ static void a_pause_is_reported_after_15_minutes(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(a_pause_is_reported_after_15_minutes)};
-    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

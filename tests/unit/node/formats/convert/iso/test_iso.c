@@ -26,9 +26,9 @@
 
 static struct fc_catalogue convert(struct fc_span bytes)
 {
-    struct fc_catalogue catalogue = {0};
-    const struct fc_catalogue_file file = {"test", NULL, bytes};
-    struct fc_error fault = {0};
+    struct fc_catalogue catalogue = {};
+    const struct fc_catalogue_file file = {"test", nullptr, bytes};
+    struct fc_error fault = {};
     assert_true(fc_iso_is_file(bytes));
     assert_int_equal(fc_rdf_create(&catalogue.rdf), FC_OK);
     assert_int_equal(fc_iso_add_file(&catalogue, &file, &fault), FC_OK);
@@ -81,11 +81,11 @@ static void a_dataset(void **state)
     assert_int_equal(count(&c, FC_DCT "title", "Boden@de") + count(&c, FC_DCT "title", "Sol@fr"),
                      2);
     assert_int_equal(count(&c, FC_DCT "modified", "2023-04-05"), 1);
-    assert_int_equal(count(&c, FC_DCT "modified", NULL), 1);
+    assert_int_equal(count(&c, FC_DCT "modified", nullptr), 1);
     assert_int_equal(count(&c, FC_FOAF "name", "Office@de"), 2); /* publisher and rights holder */
     assert_int_equal(count(&c, FC_VCARD "fn", "Desk@de"), 1);
     assert_int_equal(count(&c, FC_DCAT "theme", "http://inspire.ec.europa.eu/theme/so"), 1);
-    assert_int_equal(count(&c, FC_DCT "license", NULL), 2); /* also on the distribution */
+    assert_int_equal(count(&c, FC_DCT "license", nullptr), 2); /* also on the distribution */
     assert_int_equal(
         count(&c, FC_DCT "accessRights",
               "http://publications.europa.eu/resource/authority/access-right/RESTRICTED"),
@@ -141,8 +141,8 @@ static void a_real_series_in_iso_19115_3(void **state)
     struct fc_catalogue c = convert(fc_span(bytes, len));
     assert_int_equal(count(&c, FC_RDF_TYPE, FC_DCAT "DatasetSeries"), 1);
     assert_int_equal(count(&c, FC_DCT "issued", "2022-11-08"), 1);
-    assert_int_equal(count(&c, FC_DCT "publisher", NULL), 1);
-    assert_int_equal(count(&c, FC_DCAT "distribution", NULL), 2);
+    assert_int_equal(count(&c, FC_DCT "publisher", nullptr), 1);
+    assert_int_equal(count(&c, FC_DCAT "distribution", nullptr), 2);
     fc_catalogue_finish(&c);
 }
 
@@ -175,8 +175,8 @@ static void downloads_that_are_marked_as_links(void **state)
                                       IN("onLine", TEXT("linkage", "https://x.example/%s") "%s"))),
                         cases[i].url, cases[i].rest);
         struct fc_catalogue c = convert(fc_span_str(record));
-        if (count(&c, FC_DCAT "distribution", NULL) != cases[i].distributions ||
-            count(&c, FC_DCAT "downloadURL", NULL) != cases[i].files)
+        if (count(&c, FC_DCAT "distribution", nullptr) != cases[i].distributions ||
+            count(&c, FC_DCAT "downloadURL", nullptr) != cases[i].files)
             fail_msg("%s with %s", cases[i].url, cases[i].rest);
         fc_catalogue_finish(&c);
     }
@@ -209,10 +209,10 @@ static void links_and_extents_mean_what_they_say(void **state)
            URL("help/wfs") URL("documentation/codes.csv")))));
     /* clang-format on */
     (void)state;
-    assert_int_equal(count(&c, FC_DCT "spatial", NULL), 2);
+    assert_int_equal(count(&c, FC_DCT "spatial", nullptr), 2);
     assert_int_equal(count(&c, "http://www.w3.org/2004/02/skos/core#prefLabel", "Years"), 0);
-    assert_int_equal(count(&c, FC_DCAT "distribution", NULL), 4);
-    assert_int_equal(count(&c, FC_DCAT "downloadURL", NULL), 2);
+    assert_int_equal(count(&c, FC_DCAT "distribution", nullptr), 4);
+    assert_int_equal(count(&c, FC_DCAT "downloadURL", nullptr), 2);
     assert_int_equal(count(&c, FC_DCT "format", FILE_TYPE "CSV"), 2);
     assert_int_equal(count(&c, FC_DCT "format", FILE_TYPE "WMS_SRVC"), 1);
     fc_catalogue_finish(&c);
@@ -240,5 +240,5 @@ int main(void)
         cmocka_unit_test(rdf_is_not_claimed),
         cmocka_unit_test(a_real_series_in_iso_19115_3),
         cmocka_unit_test(the_check_for_repeats_keeps_an_error)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

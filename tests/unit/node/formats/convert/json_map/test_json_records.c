@@ -31,9 +31,9 @@ struct result {
 static struct result convert(const struct fc_converter *converter, const char *json,
                              const char *base)
 {
-    struct result result = {0};
-    struct fc_catalogue catalogue = {0};
-    struct fc_error fault = {0};
+    struct result result = {};
+    struct fc_catalogue catalogue = {};
+    struct fc_error fault = {};
     size_t len;
     char *text = strdup(json);
     for (char *at = text; (at = strchr(at, '\''));)
@@ -63,16 +63,17 @@ static void check(struct result result, uint64_t reports, const char *const *tex
     assert_int_equal(result.reports, reports);
     for (; *texts; texts++) {
         bool absent = **texts == '!';
-        if ((strstr(result.statements, *texts + absent) == NULL) != absent)
+        if ((strstr(result.statements, *texts + absent) == nullptr) != absent)
             fail_msg("%s in:\n%s", *texts, result.statements);
     }
     free(result.statements);
 }
-#define CHECK(result, reports, ...) check(result, reports, (const char *const[]){__VA_ARGS__, NULL})
+#define CHECK(result, reports, ...)                                                                \
+    check(result, reports, (const char *const[]){__VA_ARGS__, nullptr})
 
 static struct result ckan(const char *json)
 {
-    return convert(&fc_ckan_converter, json, NULL);
+    return convert(&fc_ckan_converter, json, nullptr);
 }
 
 static void core_fields_and_resources(void **state)
@@ -138,7 +139,7 @@ static void ogc_records(void **state)
         "'links':[{'rel':'license','href':'https://p.example/terms'},"
         "{'rel':'enclosure','type':'text/csv','href':'https://p.example/r.csv'},"
         "{'rel':'self','href':'https://p.example/collections/c/items/r:1?f=json'}]}";
-    CHECK(convert(&fc_ogc_records_converter, record, NULL), 0,
+    CHECK(convert(&fc_ogc_records_converter, record, nullptr), 0,
           "items/r%3A1> <http://purl.org/dc/terms/title> 'Rivers'@en", "startDate> '2001-01-01'",
           "!endDate", "license> <https://p.example/terms>", "!'other'", "publisher>",
           "downloadURL> <https://p.example/r.csv>", "!accessURL> <https://p.example/terms>",
@@ -149,7 +150,7 @@ static void ogc_records(void **state)
 
 static struct result detected(const char *json)
 {
-    return convert(NULL, json, NULL);
+    return convert(nullptr, json, nullptr);
 }
 
 static void packages_that_are_left_out_are_noted(void **state)
@@ -310,5 +311,5 @@ int main(void)
         cmocka_unit_test(schema_org_datasets),
         cmocka_unit_test(ogc_records),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -44,7 +44,7 @@ static void records_stand_alone(void **state)
         "<resumptionToken>\n  a/b&amp;c </resumptionToken></a:ListRecords>");
     char all[2000] = "";
     struct fc_oai_response answer = {.ctx = all, .record = append};
-    struct fc_rdf_diagnostics odds = {0};
+    struct fc_rdf_diagnostics odds = {};
     struct fc_error fault;
     (void)state;
     assert_true(fc_oai_is_response(fc_span_str(text)));
@@ -74,8 +74,8 @@ static void a_bad_record_costs_only_itself(void **state)
     for (size_t skip = 0; skip <= 20; skip += 20) { /* with and without the warning */
         char all[2000] = "";
         struct fc_oai_response answer = {.ctx = all, .record = append};
-        struct fc_rdf_diagnostics odds = {0};
-        struct fc_error fault = {0};
+        struct fc_rdf_diagnostics odds = {};
+        struct fc_error fault = {};
         assert_int_equal(fc_oai_response_read(fc_span_str(text + skip), &answer, &odds, &fault),
                          FC_OK);
         assert_string_equal(
@@ -95,8 +95,8 @@ static void an_iso_record_names_itself(void **state)
         "<OAI-PMH><ListRecords>" RECORD("", ISO) RECORD("h", ISO) "</ListRecords></OAI-PMH>";
     char all[2000] = "";
     struct fc_oai_response answer = {.ctx = all, .record = append};
-    struct fc_rdf_diagnostics odds = {0};
-    struct fc_error fault = {0};
+    struct fc_rdf_diagnostics odds = {};
+    struct fc_error fault = {};
     (void)state;
     assert_int_equal(fc_oai_response_read(fc_span_str(text), &answer, &odds, &fault), FC_OK);
     assert_string_equal(all, "f|" ISO "\nh|" ISO "\n");
@@ -186,7 +186,7 @@ static void lists_go_on(void **state)
         const struct fc_source_page page = {
             cases[i].url, cases[i].url, "text/xml", "", fc_span_str(cases[i].body), &leads};
         assert_ptr_equal(fc_harvester_of(&page), &fc_oai_harvester);
-        (void)fc_oai_harvester.read(NULL, &page, NULL);
+        (void)fc_oai_harvester.read(nullptr, &page, nullptr);
         assert_string_equal(all, cases[i].next);
         assert_int_equal(fc_oai_harvester.is_immutable(&page), cases[i].finished);
     }
@@ -214,7 +214,7 @@ static void a_record_is_read_by_its_form(void **state)
     static const char rdf[] =
         "<rdf:RDF xmlns:rdf=\"" FC_RDF_NS "\" xmlns:d=\"" FC_DCAT "\" xmlns:t=\"" FC_DCT
         "\"><d:Dataset rdf:about=\"urn:x:own\"><t:title>Tal</t:title></d:Dataset></rdf:RDF>";
-    struct fc_catalogue catalogue = {.rdf = NULL};
+    struct fc_catalogue catalogue = {.rdf = nullptr};
     (void)state;
     assert_int_equal(fc_oai_record_add(&catalogue, "urn:x:1", "", fc_span_str(dublin_core)), FC_OK);
     assert_int_equal(fc_oai_record_add(&catalogue, "urn:x:2", "", fc_span_str(dspace)), FC_OK);
@@ -272,7 +272,7 @@ static void dublin_core_values_get_their_properties(void **state)
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct fc_catalogue catalogue = {.rdf = NULL};
+        struct fc_catalogue catalogue = {.rdf = nullptr};
         char record[300];
         snprintf(record, sizeof record, "<oai_dc:dc>%s</oai_dc:dc>", cases[i][0]);
         assert_int_equal(fc_oai_record_add(&catalogue, "urn:x:1", "", fc_span_str(record)), FC_OK);
@@ -325,7 +325,7 @@ static void datacite_values_get_their_properties(void **state)
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct fc_catalogue catalogue = {.rdf = NULL};
+        struct fc_catalogue catalogue = {.rdf = nullptr};
         char record[600];
         (void)snprintf(record, sizeof record,
                        "<oai_datacite><payload><resource>%s</resource></payload></oai_datacite>",
@@ -344,10 +344,10 @@ static void datacite_values_get_their_properties(void **state)
 
 static struct fc_catalogue saved(const char *xml)
 {
-    struct fc_catalogue catalogue = {.rdf = NULL};
-    struct fc_error fault = {0};
-    const struct fc_catalogue_file file = {"saved.xml", NULL, fc_span_str(xml)};
-    assert_int_equal(fc_catalogue_file_add(&catalogue, &file, &(struct fc_file_format){0}, &fault),
+    struct fc_catalogue catalogue = {.rdf = nullptr};
+    struct fc_error fault = {};
+    const struct fc_catalogue_file file = {"saved.xml", nullptr, fc_span_str(xml)};
+    assert_int_equal(fc_catalogue_file_add(&catalogue, &file, &(struct fc_file_format){}, &fault),
                      FC_OK);
     assert_int_equal(fc_catalogue_close(&catalogue), FC_OK);
     assert_int_equal(fc_rdf_diagnostics_count_lossy(&catalogue.odds), 0);
@@ -422,5 +422,5 @@ int main(void)
         cmocka_unit_test(a_record_is_read_by_its_form),
         cmocka_unit_test(dublin_core_values_get_their_properties),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -24,7 +24,7 @@
 
 static struct fc_buf json_of(const char *text)
 {
-    struct fc_buf json = {0};
+    struct fc_buf json = {};
     for (; *text; text++)
         fc_buf_append(&json, *text == '\'' ? "\"" : text, 1);
     return json;
@@ -40,10 +40,10 @@ static enum fc_err parse(const char *text, struct fc_issuers *out, struct fc_err
 
 static enum fc_err fingerprint_of(const char *text, char out[FC_KEY_FINGERPRINT_BYTES])
 {
-    struct fc_arena arena = {0};
+    struct fc_arena arena = {};
     struct fc_buf json = json_of(text);
-    const struct fc_json_view *jwk = NULL;
-    assert_int_equal(fc_json_view_load(&arena, fc_buf_span(&json), true, &jwk, NULL), FC_OK);
+    const struct fc_json_view *jwk = nullptr;
+    assert_int_equal(fc_json_view_load(&arena, fc_buf_span(&json), true, &jwk, nullptr), FC_OK);
     const enum fc_err err = fc_issuer_key_fingerprint(jwk, out);
     fc_arena_finish(&arena);
     fc_buf_finish(&json);
@@ -79,8 +79,8 @@ static void a_section_is_written_as_it_was_read(void **state)
            "},\n{'name':'A \\'twin\\'','id':'did:web:b.example'," SCHEMES "," KEYS "}\n],\n"
     static const char text[] = SUMMARY "'keys':{\n'" FINGERPRINT "':" JWK "\n}}\n";
     struct fc_issuers issuers;
-    struct fc_buf expected = json_of(text), written = {0};
-    assert_int_equal(parse(text, &issuers, NULL), FC_OK);
+    struct fc_buf expected = json_of(text), written = {};
+    assert_int_equal(parse(text, &issuers, nullptr), FC_OK);
     assert_int_equal(issuers.state, FC_ISSUERS_READY);
     assert_int_equal(issuers.count, 3);
     assert_ptr_equal(fc_issuers_find(&issuers, DIGITS), &issuers.items[1]);
@@ -92,8 +92,8 @@ static void a_section_is_written_as_it_was_read(void **state)
     fc_issuers_finish(&issuers);
 
     fc_buf_clear(&written);
-    fc_issuers_write(NULL, 0, &written);
-    assert_int_equal(fc_issuers_parse(fc_buf_span(&written), &issuers, NULL), FC_OK);
+    fc_issuers_write(nullptr, 0, &written);
+    assert_int_equal(fc_issuers_parse(fc_buf_span(&written), &issuers, nullptr), FC_OK);
     assert_int_equal(issuers.count, 0);
     fc_issuers_finish(&issuers);
     fc_buf_finish(&written);
@@ -103,7 +103,7 @@ static void a_section_is_written_as_it_was_read(void **state)
 static void assert_refused(const char *text, const char *reason)
 {
     struct fc_issuers issuers;
-    struct fc_error fault = {0};
+    struct fc_error fault = {};
     if (parse(text, &issuers, &fault) != FC_E_FORMAT || !strstr(fault.text, reason))
         fail_msg("\"%s\" instead of \"%s\" for %.300s", fault.text, reason, text);
     assert_int_equal(issuers.state, FC_ISSUERS_MALFORMED);
@@ -187,7 +187,7 @@ static void many_schemes(struct fc_buf *out, unsigned count)
 
 static void many_keys(struct fc_buf *out, unsigned count)
 {
-    struct fc_buf keys = {0};
+    struct fc_buf keys = {};
     fc_buf_text(out, BEFORE "{" HOUSE "," SCHEMES ",'keys':[");
     for (unsigned i = 0; i < count; i++) {
         char jwk[64], fingerprint[FC_KEY_FINGERPRINT_BYTES];
@@ -202,11 +202,11 @@ static void many_keys(struct fc_buf *out, unsigned count)
 
 static void assert_limit(void (*write)(struct fc_buf *, unsigned), unsigned max, const char *reason)
 {
-    struct fc_buf text = {0};
+    struct fc_buf text = {};
     struct fc_issuers issuers;
     write(&text, max);
     fc_buf_append(&text, "", 1);
-    assert_int_equal(parse((const char *)text.data, &issuers, NULL), FC_OK);
+    assert_int_equal(parse((const char *)text.data, &issuers, nullptr), FC_OK);
     fc_issuers_finish(&issuers);
     fc_buf_clear(&text);
     write(&text, max + 1);
@@ -245,7 +245,7 @@ static void a_family_permits_its_members_only(void **state)
     assert_false(permits("gaia-x-l3", "gaia-x-l1"));
     assert_false(permits("iso-27001", "iso-27017"));
     assert_false(
-        fc_issuer_may_attest(&(struct fc_issuer){.schemes = {"hds"}, .scheme_count = 1}, NULL));
+        fc_issuer_may_attest(&(struct fc_issuer){.schemes = {"hds"}, .scheme_count = 1}, nullptr));
 }
 
 int main(void)
@@ -257,5 +257,5 @@ int main(void)
         cmocka_unit_test(limits_are_exact),
         cmocka_unit_test(a_family_permits_its_members_only),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -177,9 +177,9 @@ static void its_media_type_is_never_detected(void **state)
 {
     (void)state;
     const struct fc_register_row row = bare_row();
-    struct fc_document identified = {0};
+    struct fc_document identified = {};
     fc_register_row_write(&row, &document);
-    assert_int_equal(fc_document_identify(fc_buf_span(&document), &identified, NULL), FC_OK);
+    assert_int_equal(fc_document_identify(fc_buf_span(&document), &identified, nullptr), FC_OK);
     assert_string_equal(identified.key, KEY);
     assert_string_equal(identified.media_type, "application/ld+json");
     fc_document_finish(&identified);
@@ -197,5 +197,5 @@ int main(void)
         cmocka_unit_test(the_last_day_is_included),
         cmocka_unit_test_teardown(its_media_type_is_never_detected, clear),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -30,7 +30,7 @@ struct row {
 static void describe(const char *members, struct fc_buf *filters, struct fc_buf *unread)
 {
     static const uint64_t new_year_2027_ms = 1798761600000;
-    struct fc_buf json = {0};
+    struct fc_buf json = {};
     struct fc_document document;
     fc_buf_format(&json,
                   "{'@id':'urn:x','@type':'ServiceOffering','hostedOn':{" IN("DE") "},%s,%s}",
@@ -38,7 +38,7 @@ static void describe(const char *members, struct fc_buf *filters, struct fc_buf 
     for (size_t i = 0; i < json.len; i++)
         if (json.data[i] == '\'')
             json.data[i] = '"';
-    assert_int_equal(fc_document_describe(fc_buf_span(&json), &document, NULL), FC_OK);
+    assert_int_equal(fc_document_describe(fc_buf_span(&json), &document, nullptr), FC_OK);
     fc_desc_buyer_filters(&document.about, FC_STATUS_ACTIVE, new_year_2027_ms, filters);
     for (uint32_t i = 0; i < document.about.not_understood.count; i++) {
         const struct fc_desc_unread *item = &document.about.not_understood.items[i];
@@ -54,7 +54,7 @@ static void check_rows(const struct row *rows)
 {
     unsigned wrong = 0;
     for (; rows->members; rows++) {
-        struct fc_buf filters = {0}, unread = {0};
+        struct fc_buf filters = {}, unread = {};
         describe(rows->members, &filters, &unread);
         if (strcmp((const char *)filters.data, rows->filters) != 0 ||
             (rows->unread && strcmp((const char *)unread.data, rows->unread) != 0)) {
@@ -73,16 +73,16 @@ static void a_leftover_country_must_lie_in_the_set(void **state)
     (void)state;
     check_rows((const struct row[]){
         {"'x':'United States'", WITH_US, "hosting x=United States;jurisdiction x=United States;"},
-        {"'failover':{" IN("US") "}", WITH_US, NULL},
-        {"'backupRegion':'US'", WITH_US, NULL},
-        {"'additionalProperty':{'name':'Backup site','value':'US'}", WITH_US, NULL},
+        {"'failover':{" IN("US") "}", WITH_US, nullptr},
+        {"'backupRegion':'US'", WITH_US, nullptr},
+        {"'additionalProperty':{'name':'Backup site','value':'US'}", WITH_US, nullptr},
         {"'failover':{" IN("DE") "}", HOSTING LAW CURRENT, ""},
-        {"'failover':{" IN("FR") "}", HOSTING LAW CURRENT, NULL},
+        {"'failover':{" IN("FR") "}", HOSTING LAW CURRENT, nullptr},
         {"'backupRegion':'Atlantis'", CURRENT,
          "hosting backupRegion=Atlantis;jurisdiction backupRegion=Atlantis;"},
-        {"'backupRegion':'Europe'", CURRENT, NULL},
+        {"'backupRegion':'Europe'", CURRENT, nullptr},
         {"'partner':{'@type':'LegalPerson'," SEAT("US") "}",
-         HOSTING "jurisdiction-only:DE,US " CURRENT, NULL},
+         HOSTING "jurisdiction-only:DE,US " CURRENT, nullptr},
         {0}});
 }
 
@@ -107,14 +107,14 @@ static void dependencies_and_owners_count(void **state)
         {"'dependsOn':{'hostedOn':{" IN("DE") "},'providedBy':{'name':'B'," SEAT("US") "}}",
          HOSTING "jurisdiction-only:DE,US " CURRENT, ""},
         {"'dependsOn':{'hostedOn':{" IN("US") "}," GERMAN_PROVIDER "}", WITH_US, ""},
-        {"'dependsOn':{'@id':'https://elsewhere.example/service'}", CURRENT, NULL},
+        {"'dependsOn':{'@id':'https://elsewhere.example/service'}", CURRENT, nullptr},
         {"'aggregationOfResources':{" IN("DE") ",'ownedBy':{'name':'B'," SEAT("US") "}}",
          HOSTING "jurisdiction-only:DE,US " CURRENT, ""},
         {"'productOfferingRelationship':{'id':'urn:y','relationshipType':'requires'}", CURRENT,
-         NULL},
+         nullptr},
         {"'productOfferingRelationship':{'id':'urn:y','relationshipType':'substitution'}",
          HOSTING LAW CURRENT, ""},
-        {"'bundledProductOffering':{'id':'urn:y'}", CURRENT, NULL},
+        {"'bundledProductOffering':{'id':'urn:y'}", CURRENT, nullptr},
         {"'hasPolicy':{'governingLawCountries':'US'}", HOSTING "jurisdiction-only:DE,US " CURRENT,
          ""},
         {"'x':{'y':{'governingLawCountries':'US'}}", HOSTING "jurisdiction-only:DE,US " CURRENT,
@@ -156,7 +156,7 @@ static void only_a_good_status_is_current(void **state)
 
 static void statements_that_lie_too_deep_are_unknown(void **state)
 {
-    struct fc_buf members = {0};
+    struct fc_buf members = {};
     (void)state;
     for (int i = 0; i <= FC_WALK_DEPTH_MAX; i++)
         fc_buf_format(&members, "'x':{");
@@ -164,13 +164,13 @@ static void statements_that_lie_too_deep_are_unknown(void **state)
     for (int i = 0; i <= FC_WALK_DEPTH_MAX; i++)
         fc_buf_format(&members, "}");
     fc_buf_append(&members, "", 1);
-    check_rows((const struct row[]){{(const char *)members.data, CURRENT, NULL}, {0}});
+    check_rows((const struct row[]){{(const char *)members.data, CURRENT, nullptr}, {0}});
     fc_buf_finish(&members);
 }
 
 static void a_country_counts_although_the_list_is_full(void **state)
 {
-    struct fc_buf members = {0};
+    struct fc_buf members = {};
     (void)state;
     for (int i = 0; i < FC_UNREAD_LISTED_MAX; i++)
         fc_buf_format(&members, "'a%d':'France',", i);
@@ -178,7 +178,7 @@ static void a_country_counts_although_the_list_is_full(void **state)
     fc_buf_append(&members, "", 1);
     check_rows(
         (const struct row[]){{(const char *)members.data,
-                              "hosting-only:DE,FR,US jurisdiction-only:DE,FR,US " CURRENT, NULL},
+                              "hosting-only:DE,FR,US jurisdiction-only:DE,FR,US " CURRENT, nullptr},
                              {0}});
     fc_buf_finish(&members);
 }
@@ -193,5 +193,5 @@ int main(void)
         cmocka_unit_test(statements_that_lie_too_deep_are_unknown),
         cmocka_unit_test(a_country_counts_although_the_list_is_full),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

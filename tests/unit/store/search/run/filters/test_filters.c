@@ -77,7 +77,7 @@ static void check(struct world *world, const char *const cases[])
     for (unsigned round = 0; round < 2; round++, world_merge(world)) {
         for (size_t i = 0; cases[i]; i += 2) {
             char found[32] = "";
-            struct fc_query_result *result = ask(world, cases[i], 20, (struct fc_span){0});
+            struct fc_query_result *result = ask(world, cases[i], 20, (struct fc_span){});
             for (uint32_t k = 0; k < result->hit_count; k++)
                 found[k] = (char)result->hits[k].key.data[result->hits[k].key.len - 1];
             fc_query_result_destroy(result);
@@ -142,8 +142,8 @@ static void licences_and_formats(void **state)
                                        "d",
                                        "language:es language:Catalan",
                                        "e",
-                                       NULL});
-    struct fc_query_result *result = ask(world, "format:csv format:pdf", 0, (struct fc_span){0});
+                                       nullptr});
+    struct fc_query_result *result = ask(world, "format:csv format:pdf", 0, (struct fc_span){});
     const struct fc_query_facet *licenses = &result->facets[FC_FACET_LICENSE];
     assert_int_equal(licenses->value_count, 2);
     assert_true(fc_span_eq(licenses->values[0].value, fc_span_str("CC-BY-NC-4.0")));
@@ -184,7 +184,7 @@ static void dates(void **state)
                                        "dbac",
                                        "sort:-modified",
                                        "abdc",
-                                       NULL});
+                                       nullptr});
 }
 
 static void places(void **state)
@@ -231,7 +231,7 @@ static void places(void **state)
                                        "",
                                        "bbox:175,-90,-3.5,90",
                                        "ac",
-                                       NULL});
+                                       nullptr});
 }
 
 static void an_entry_matches_only_in_its_areas(void **state)
@@ -254,7 +254,7 @@ static void an_entry_matches_only_in_its_areas(void **state)
                                        "bbox:-177,-14,-170,0", "a", "bbox:179,-14,-179,0", "a",
                                        "bbox:10.5,20.5,11.5,21.5", "", "bbox:97,37,99,39", "b",
                                        "bbox:-40,60,-30,70", "", "bbox:-11,69,0,71", "c",
-                                       "bbox:-180,-90,180,90", "abc", NULL});
+                                       "bbox:-180,-90,180,90", "abc", nullptr});
 }
 
 static void prices(void **state)
@@ -267,7 +267,7 @@ static void prices(void **state)
     put(world, "e", "\"dct:description\":\"No price\"");
     check(world, (const char *const[]){"price:free", "c", "price:paid", "abd", "price:<100EUR",
                                        "ac", "price:<=100", "acd", "price:€9.9", "a",
-                                       "price:1..60chf", "b", "price:>9.9EUR", "d", NULL});
+                                       "price:1..60chf", "b", "price:>9.9EUR", "d", nullptr});
 }
 
 /* More values than fit a page's smallest scale, and long ones that differ only at their end. */
@@ -286,8 +286,8 @@ static void no_value_is_dropped(void **state)
         put(world, query, members);
     }
     snprintf(query, sizeof query, "theme:t599 theme:t300 theme:%0150u", 7u);
-    check(world, (const char *const[]){query, "7", NULL});
-    struct fc_query_result *result = ask(world, "", 0, (struct fc_span){0});
+    check(world, (const char *const[]){query, "7", nullptr});
+    struct fc_query_result *result = ask(world, "", 0, (struct fc_span){});
     const struct fc_query_facet *themes = &result->facets[FC_FACET_THEME];
     assert_int_equal(themes->value_count + themes->others, THEMES + ENTRIES);
     assert_int_equal(themes->values[themes->value_count - 1].count, ENTRIES);
@@ -312,16 +312,16 @@ static void pages_by_date_have_each_entry_once(void **state)
         put(world, name, members);
     }
     for (unsigned up = 0; up < 2; up++) {
-        struct fc_query_result *page = NULL;
+        struct fc_query_result *page = nullptr;
         unsigned count = 0, before = UINT32_MAX;
         do {
             struct fc_query_result *next = ask(world, up ? "sort:-modified" : "sort:modified", 37,
-                                               page ? page->next : (struct fc_span){0});
+                                               page ? page->next : (struct fc_span){});
             fc_query_result_destroy(page);
             page = next;
             for (uint32_t i = 0; i < page->hit_count; i++, count++) {
                 snprintf(name, sizeof name, "%.4s", (const char *)page->hits[i].key.data + 6);
-                unsigned number = (unsigned)strtoul(name, NULL, 10), year = year_of(number);
+                unsigned number = (unsigned)strtoul(name, nullptr, 10), year = year_of(number);
                 unsigned place = (up && year ? 3000 - year : year) * ENTRIES + number;
                 assert_true(place < before);
                 before = place;
@@ -363,5 +363,5 @@ int main(void)
         TEST(pages_by_date_have_each_entry_once),
         cmocka_unit_test(bad_values_are_reported),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

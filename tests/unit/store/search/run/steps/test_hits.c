@@ -39,7 +39,7 @@ static struct fc_query_result *search(struct world *world, const char *words, co
     struct fc_query_result *result;
     fc_query_init(&query);
     strcpy(strchr(language, ',') ? query.languages : query.language, language);
-    assert_ok(fc_query_parse(&query, fc_span_str(words), NULL));
+    assert_ok(fc_query_parse(&query, fc_span_str(words), nullptr));
     assert_ok(fc_query_run(world->node.replica, &query, &result));
     assert_int_equal(result->hit_count, 1);
     return result;
@@ -110,5 +110,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(what_decides_is_told, setup, world_teardown),
         cmocka_unit_test_setup_teardown(the_providers_own_entry_is_named, setup, world_teardown),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -31,7 +31,7 @@ static void put(struct fc_test_batch *batch, unsigned offer)
 static int set_up(void **state)
 {
     static struct world world;
-    struct fc_test_batch batch = {0};
+    struct fc_test_batch batch = {};
     fc_version version;
     world_init(&world, "ranking", fc_test_backends[0]);
     for (unsigned offer = 0; offer < OFFERS; offer++) {
@@ -57,7 +57,7 @@ static struct fc_query_result *search(struct world *world, const char *words, st
     fc_query_init(&query);
     query.limit = 90;
     query.cursor = cursor;
-    assert_ok(fc_query_parse(&query, fc_span_str(words), NULL));
+    assert_ok(fc_query_parse(&query, fc_span_str(words), nullptr));
     assert_ok(fc_query_run(world->node.replica, &query, &result));
     return result;
 }
@@ -72,7 +72,7 @@ static unsigned offer_of(const struct fc_query_hit *hit)
 
 static void each_has_the_score_of_its_places(void **state)
 {
-    struct fc_query_result *page = search(*state, "qxa qxb", (struct fc_span){0});
+    struct fc_query_result *page = search(*state, "qxa qxb", (struct fc_span){});
     uint32_t weight = page->hits[0].score / (2 * IN_NAME), last = UINT32_MAX, count = 0;
     assert_true(weight > 0);
     while (page) {
@@ -86,7 +86,7 @@ static void each_has_the_score_of_its_places(void **state)
             last = page->hits[i].score;
         }
         struct fc_query_result *next =
-            page->next.len > 0 ? search(*state, "qxa qxb", page->next) : NULL;
+            page->next.len > 0 ? search(*state, "qxa qxb", page->next) : nullptr;
         fc_query_result_destroy(page);
         page = next;
     }
@@ -96,8 +96,8 @@ static void each_has_the_score_of_its_places(void **state)
 /* None has both. */
 static void what_fills_a_page_scores_by_the_word_it_has(void **state)
 {
-    struct fc_query_result *one = search(*state, "qxa", (struct fc_span){0});
-    struct fc_query_result *some = search(*state, "qxa qxc match:all", (struct fc_span){0});
+    struct fc_query_result *one = search(*state, "qxa", (struct fc_span){});
+    struct fc_query_result *some = search(*state, "qxa qxc match:all", (struct fc_span){});
     assert_int_equal(some->total, 0);
     assert_int_equal(some->hit_count, 90);
     for (uint32_t i = 0; i < some->hit_count; i++) {
