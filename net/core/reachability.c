@@ -3,7 +3,7 @@
 #include "net/core/clock_skew.h"
 #include "net/session/session.h"
 
-static const uint64_t hour_us = 3600ULL * FC_SECOND_US;
+static constexpr uint64_t hour_us = 3600ULL * FC_SECOND_US;
 
 static bool has_inbound_session(const struct fc_core *core)
 {

@@ -4,8 +4,8 @@
 #include "net/core/clock_skew.h"
 #include "net/session/heard.h"
 
-static const uint64_t day_ms = 24ULL * 3600 * 1000;
-static const uint64_t clone_pause_us = 3600ULL * FC_SECOND_US;
+static constexpr uint64_t day_ms = 24ULL * 3600 * 1000;
+static constexpr uint64_t clone_pause_us = 3600ULL * FC_SECOND_US;
 
 static uint64_t time_at(int64_t offset_ms, uint64_t now_us)
 {

@@ -6,7 +6,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define FC_LOOKUP_UNANSWERED SIZE_MAX
+static constexpr size_t FC_LOOKUP_UNANSWERED = SIZE_MAX;
 
 struct fc_address {
     char text[46]; /* numeric, without brackets */

@@ -2,14 +2,14 @@
 
 #include <stdlib.h>
 
-#define SECOND_US UINT64_C(1000000)
+static constexpr uint64_t SECOND_US = 1000000;
 #define MINUTE_US (60 * SECOND_US)
 
 /* The first BURST visits start at once, and the rest `spacing_us` apart. They do not wait for
  * others to end, so peers that stall delay nobody. */
 enum { BURST = 16 };
-static const uint64_t spacing_us = SECOND_US / 4;
-static const uint64_t dial_us = 12 * SECOND_US;
+static constexpr uint64_t spacing_us = SECOND_US / 4;
+static constexpr uint64_t dial_us = 12 * SECOND_US;
 
 struct range {
     uint64_t min, max;

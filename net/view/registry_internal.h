@@ -29,7 +29,7 @@
 #include "net/view/served_nodes.h"
 #include "net/wire/deadline.h"
 
-#define NEVER UINT64_MAX
+static constexpr uint64_t NEVER = UINT64_MAX;
 
 enum {
     SECOND_US = 1000000,

@@ -11,7 +11,7 @@
 #include "store/core/ledger/imposed.h"
 #include "store/core/ledger/numbers.h"
 
-static const uint64_t day_ms = 24ULL * 3600 * 1000;
+static constexpr uint64_t day_ms = 24ULL * 3600 * 1000;
 
 static uint64_t value_or_default(uint64_t given, uint64_t fallback)
 {

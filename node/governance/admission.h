@@ -6,7 +6,7 @@
 #include "node/state/home/certificate_expiry.h"
 #include "store/core/ledger/ledger.h"
 
-#define FC_ADMISSION_AS_BEFORE UINT64_MAX
+static constexpr uint64_t FC_ADMISSION_AS_BEFORE = UINT64_MAX;
 enum { FC_ADMISSION_DAYS_MAX = 36500 };
 
 /* The terms to grant. A quota of FC_ADMISSION_AS_BEFORE is taken from the previous certificate or,

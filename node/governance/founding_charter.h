@@ -16,8 +16,8 @@ struct fc_founding {
 };
 
 /* The default heartbeat interval and quotas. */
-#define FC_FOUNDING_HEARTBEAT_MS ((uint64_t)6 * 3600 * 1000)
-#define FC_FOUNDING_BYTES        ((uint64_t)16 << 30)
+static constexpr uint64_t FC_FOUNDING_HEARTBEAT_MS = (uint64_t)6 * 3600 * 1000;
+static constexpr uint64_t FC_FOUNDING_BYTES = (uint64_t)16 << 30;
 enum { FC_FOUNDING_ENTRIES = 2500000, FC_FOUNDING_NODES = 8 };
 
 /* Appends the charter's body. Prints an error if the terms are invalid. */

@@ -7,7 +7,7 @@
 #include "store/core/ledger/numbers.h"
 #include "store/core/record/rule.h"
 
-static const uint64_t week_ms = UINT64_C(7) * 24 * 3600 * 1000;
+static constexpr uint64_t week_ms = UINT64_C(7) * 24 * 3600 * 1000;
 static const char remedy[] = "get the current records with fedcat records URL";
 
 const struct fc_held *fc_records_newest_checkpoint(const struct fc_ledger *ledger)

@@ -4,7 +4,7 @@
 
 #include "sim/results/wording.h"
 
-static const double tolerance = 1e-9; /* for rounding errors */
+static constexpr double tolerance = 1e-9; /* for rounding errors */
 
 /* Rounds a number from 1 to 10 up to 1, 2, 5 or 10. */
 static double round_up_mantissa(double mantissa)

@@ -51,7 +51,7 @@ enum { FC_MEASURES = FC_ROLE_NAME, FC_NODE_TEXTS = FC_ROLE_LATITUDE - FC_ROLE_NA
 
 /* The highest link speed, in bits per second. It fits the 15 digits with which GraphML is
  * written. */
-#define FC_FASTEST_BPS 9e14
+static constexpr double FC_FASTEST_BPS = 9e14;
 
 /* A yes or no that the user or the file may have left open. */
 enum fc_stated { FC_UNSTATED, FC_NO, FC_YES };

@@ -4,7 +4,7 @@
 
 #include "store/util/list.h"
 
-#define ANY UINT32_MAX
+static constexpr uint32_t ANY = UINT32_MAX;
 
 bool fc_send_queue_bypass(struct fc_send_queue *queue, const struct fc_queued_packet *packet)
 {

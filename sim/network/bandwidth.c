@@ -11,7 +11,8 @@
  * has the ends 0 and 1. `end` is always the receiver's, and `1 - end` the sender's. */
 #include "sim/network/priv.h"
 
-#define NEVER_NS (UINT64_C(1) << 62) /* 146 years: a longer backlog must not wrap around */
+static constexpr uint64_t NEVER_NS = UINT64_C(1)
+                                     << 62; /* 146 years: a longer backlog must not wrap around */
 
 static uint64_t transmission_ns(uint64_t bytes, uint64_t bps)
 {

@@ -3,8 +3,8 @@
 
 #include <math.h>
 
-#define LN_2         0.6931471805599453
-#define HALF_LN_2_PI 0.9189385332046728
+static constexpr double LN_2 = 0.6931471805599453;
+static constexpr double HALF_LN_2_PI = 0.9189385332046728;
 
 /* With x = m 2^e and m near 1, ln m = 2 atanh((m - 1) / (m + 1)), whose series converges fast. */
 double fc_sample_log(double x)
@@ -106,7 +106,7 @@ uint64_t fc_sample_keyed(uint64_t seed, uint64_t key, uint64_t min, uint64_t max
 /* -- jitter ------------------------------------------------------------------------------------ */
 
 /* About 12 days. It only keeps sums of times from overflowing. */
-#define LONGEST_US (UINT64_C(1) << 40)
+static constexpr uint64_t LONGEST_US = UINT64_C(1) << 40;
 
 static double shape(const struct fc_jitter *jitter, double default_shape)
 {

@@ -6,7 +6,7 @@
 
 #include "sim/results/results.h"
 
-#define FC_ECLIPSE_NEVER UINT64_MAX
+static constexpr uint64_t FC_ECLIPSE_NEVER = UINT64_MAX;
 #define FC_ECLIPSE_COLUMNS                                                                         \
     "node,joined_us,peers,peer_count,dishonest_peers,first_head_us,all_heads_us,eclipsed"
 

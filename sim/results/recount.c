@@ -9,7 +9,7 @@
 #include "sim/results/priv.h"
 #include "store/util/list.h"
 
-#define NEVER UINT32_MAX
+static constexpr uint32_t NEVER = UINT32_MAX;
 
 enum kind { HOLDS, UP, DOWN, LEAVE, HEAL };
 

@@ -8,7 +8,7 @@
 /* The daemon's intervals between updates of an open and a closed gate, and its default of
  * `sign_alone_after`. */
 enum { OPEN_UPDATE_US = 1000 * 1000, CLOSED_UPDATE_US = 10 * 1000 };
-static const uint64_t alone_after_us = 24ULL * 3600 * 1000 * 1000;
+static constexpr uint64_t alone_after_us = 24ULL * 3600 * 1000 * 1000;
 
 void fc_world_jump(struct fc_world *world, uint32_t node, int64_t jump_ms)
 {

@@ -13,7 +13,7 @@
 #include "tests/support/replica.h"
 
 enum { MEMBERS_PER_COMMIT = 500 };
-static const uint64_t YEAR_MS = 365ull * 24 * 3600 * 1000;
+static constexpr uint64_t YEAR_MS = 365ull * 24 * 3600 * 1000;
 
 struct filling {
     struct fc_test_node node;

@@ -36,7 +36,7 @@
 #include "store/util/config/quantity.h"
 #include "store/util/date.h"
 
-#define EVERY_NOT_GIVEN UINT64_MAX
+static constexpr uint64_t EVERY_NOT_GIVEN = UINT64_MAX;
 
 struct input {
     const char *verb, *target, *as, *name, *max_delete, *group;

@@ -30,7 +30,7 @@ static const struct {
 };
 
 /* The conditions that depend on settings, and so are unknown while fedcat.yaml is invalid. */
-static const uint64_t configured = OF(BACKUP_OLD) | OF(ERASURE_OVERDUE) | OF(RENEWALS_WAITING);
+static constexpr uint64_t configured = OF(BACKUP_OLD) | OF(ERASURE_OVERDUE) | OF(RENEWALS_WAITING);
 
 /* Returns the conditions that are unknown because a check failed. */
 static uint64_t run_checks(const struct fc_condition_inputs *inputs, const struct fc_config *config,

@@ -6,7 +6,7 @@
 #include "node/state/pending/renewals.h"
 #include "node/state/pending/summary.h"
 
-static const uint64_t week_ms = 7ULL * 86400 * 1000;
+static constexpr uint64_t week_ms = 7ULL * 86400 * 1000;
 
 static void add_expiring_certificate(const struct fc_condition_check *check,
                                      enum fc_condition condition, struct fc_span name,

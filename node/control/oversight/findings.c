@@ -22,7 +22,7 @@
 
 /* How long newly imposed keys are reported, and how long a checkpoint is taken to show which
  * charter its operator follows. */
-static const uint64_t recent_ms = 7ull * 24 * 3600 * 1000;
+static constexpr uint64_t recent_ms = 7ull * 24 * 3600 * 1000;
 enum { TEXT_BYTES = 1024 };
 
 const char *fc_finding_name(enum fc_finding_kind kind)

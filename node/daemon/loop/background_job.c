@@ -17,8 +17,8 @@
 enum { SLOTS = 4, PART_BYTES = 256 * 1024, SEND_TIMEOUT_S = 60 };
 
 /* Limits on the map space reserved for a job. */
-static const uint64_t reserve_bytes_min = (uint64_t)512 << 20;
-static const uint64_t reserve_bytes_max = (uint64_t)1 << 40;
+static constexpr uint64_t reserve_bytes_min = (uint64_t)512 << 20;
+static constexpr uint64_t reserve_bytes_max = (uint64_t)1 << 40;
 
 struct slot {
     struct fc_background_job *jobs;

@@ -20,7 +20,7 @@ void fc_notify(const char *format, ...)
 /* An hour, as for a long request (respond.c): a start that hangs must still end. */
 void fc_notify_start_step(const char *step)
 {
-    static const uint64_t hour_us = 3600ULL * 1000 * 1000;
+    static constexpr uint64_t hour_us = 3600ULL * 1000 * 1000;
     fc_notify("STATUS=%s\nEXTEND_TIMEOUT_USEC=%" PRIu64, step, hour_us);
 }
 

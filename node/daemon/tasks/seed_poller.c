@@ -11,7 +11,7 @@ enum {
     ABANDON_SECONDS = 600, /* long, because an abandoned lookup keeps its thread */
 };
 
-static const uint64_t second_us = 1000000;
+static constexpr uint64_t second_us = 1000000;
 
 /* Returns the time between lookups. While the seed fails or the node has no peers, that is 1, 2, 4
  * and up to 64 seconds. Otherwise it is the answer's TTL, within limits. */

@@ -137,7 +137,7 @@ static const char *stable_id(const char *id, enum role role)
     return role == SERVICE && id && !fc_dsp_upstream_is_key(id) ? nullptr : id;
 }
 
-static const size_t no_position = SIZE_MAX;
+static constexpr size_t no_position = SIZE_MAX;
 
 /* Each node gets a separate writer, so that the depth is not limited. */
 static void put_node(struct reader *reader, struct fc_json *json, const char *name,

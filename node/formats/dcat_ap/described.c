@@ -22,7 +22,7 @@ struct source {
 };
 
 /* Stands in for the feed of a node that nobody may describe. */
-#define RESERVED UINT64_MAX
+static constexpr uint64_t RESERVED = UINT64_MAX;
 
 struct fc_dcat_described {
     const struct fc_dcat_others *others;

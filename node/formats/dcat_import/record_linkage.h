@@ -22,7 +22,7 @@ enum fc_dcat_trait {
     FC_TRAITS,
 };
 
-#define FC_TRAITS_UNPAIRED SIZE_MAX
+static constexpr size_t FC_TRAITS_UNPAIRED = SIZE_MAX;
 
 struct fc_dcat_traits {
     uint64_t hashes[FC_TRAITS]; /* a hash of each trait; 0 if the entry does not have it */

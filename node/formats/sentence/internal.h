@@ -88,7 +88,7 @@ void fc_phrases_join(struct fc_reading *reading, size_t first, size_t last, enum
 /* -- neighbours.c ------------------------------------------------------------------------------ */
 
 /* The index of no phrase. The functions that take an index accept it. */
-#define FC_NO_PHRASE SIZE_MAX
+static constexpr size_t FC_NO_PHRASE = SIZE_MAX;
 
 /* Whether the phrase exists, is not used yet, and has one of the roles. */
 bool fc_phrase_is(const struct fc_reading *reading, size_t index, uint64_t roles);

@@ -30,7 +30,8 @@
 #define TITLE_PART "title:" /* cannot clash with an ID, whose colon is percent-encoded */
 
 enum { DIGEST_BYTES = 16 };
-#define AMBIGUOUS UINT32_MAX /* in the map: the text has several different values */
+static constexpr uint32_t AMBIGUOUS =
+    UINT32_MAX; /* in the map: the text has several different values */
 
 /* A published entry whose key no row of the sheet names. A row may still mean this entry, if its ID
  * was reformatted.

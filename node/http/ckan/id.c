@@ -4,7 +4,7 @@
 
 /* The bits that mark a UUID as version 4, in bytes 6 and 8. CKAN accepts no other version. */
 enum { UUID_VERSION = 0x40, UUID_VARIANT = 0x80 };
-static const uint64_t low_56_bits = UINT64_MAX >> 8;
+static constexpr uint64_t low_56_bits = UINT64_MAX >> 8;
 
 struct fc_ckan_id fc_ckan_id(const struct fc_hash *scope, struct fc_span name)
 {

@@ -16,7 +16,7 @@
 #include "store/util/url.h"
 
 #define HASH_PREFIX "urn:fedcat:key:"
-#define END_S       UINT64_C(253402300800) /* the year 10000 */
+static constexpr uint64_t END_S = 253402300800; /* the year 10000 */
 enum { DAY_SECONDS = 24 * 3600, QUOTED_BYTES = 40 };
 
 static const char *const argument_names[FC_PMH_ARGUMENTS] = {

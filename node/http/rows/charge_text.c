@@ -5,7 +5,7 @@
 #include "node/http/i18n/locale.h"
 #include "store/util/append.h"
 
-#define LARGEST 1e15 /* the limit of fc_locale_append_money */
+static constexpr double LARGEST = 1e15; /* the limit of fc_locale_append_money */
 
 static const char *message(const struct fc_row_builder *builder, const char *key)
 {

@@ -9,7 +9,7 @@
 enum { EPOCH_DIGITS = 16, NUMBER_DIGITS = 19 };
 
 /* Smaller numbers are plain indexes. */
-static const uint64_t tagged_base = UINT64_C(1000000000000000000);
+static constexpr uint64_t tagged_base = UINT64_C(1000000000000000000);
 
 enum fc_err fc_arrival_cursor_write(struct fc_replica *replica, uint64_t index,
                                     char out[FC_ARRIVAL_CURSOR_BYTES])

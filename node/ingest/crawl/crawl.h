@@ -25,7 +25,8 @@ enum {
     FC_CRAWL_EMPTY_PAGES_MAX = 1000,
 };
 
-#define FC_CRAWL_PAGE_BYTES_MAX ((uint64_t)64 << 30) /* decompressed; stops endless responses */
+static constexpr uint64_t FC_CRAWL_PAGE_BYTES_MAX =
+    (uint64_t)64 << 30; /* decompressed; stops endless responses */
 
 /* The Accept header for the supported catalogue formats. */
 extern const char fc_crawl_accept_header[];

@@ -7,7 +7,7 @@
 #include "node/os/clock.h"
 #include "store/util/list.h"
 
-static const uint64_t event_lifetime_us = 3600ULL * 1000 * 1000;
+static constexpr uint64_t event_lifetime_us = 3600ULL * 1000 * 1000;
 
 struct posting {
     enum fc_condition condition;

@@ -2,7 +2,7 @@
 
 #include "store/core/ledger/cut_off.h"
 
-static const uint64_t start_of_2026_ms = 1767225600000;
+static constexpr uint64_t start_of_2026_ms = 1767225600000;
 
 uint64_t fc_skip_sequence(uint64_t now_ms, uint64_t highest)
 {

@@ -6,7 +6,7 @@ enum { FILE_BYTES = 4096 };
 static const char file_name[] = "gate.json";
 
 /* About the year 10,000. The limit keeps the gate's arithmetic from overflowing. */
-static const uint64_t time_max_ms = UINT64_C(1) << 48;
+static constexpr uint64_t time_max_ms = UINT64_C(1) << 48;
 
 static uint64_t read_ms(const struct fc_json_value *file, const char *name)
 {

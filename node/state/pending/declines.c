@@ -7,7 +7,7 @@
 #include "node/state/home/hash_folder.h"
 #include "store/core/proof/proof.h"
 
-static const uint64_t lifetime_ms = FC_APPLICATION_DAYS * 24ULL * 3600000;
+static constexpr uint64_t lifetime_ms = FC_APPLICATION_DAYS * 24ULL * 3600000;
 
 static struct fc_hash extend_hash(struct fc_hash before, struct fc_span more)
 {

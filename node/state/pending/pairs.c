@@ -8,7 +8,7 @@
 #include "store/core/ledger/cut_off.h"
 #include "store/util/append.h"
 
-static const uint64_t day_ms = 24ULL * 3600 * 1000;
+static constexpr uint64_t day_ms = 24ULL * 3600 * 1000;
 
 static bool parse_certificate(const struct fc_record *record, struct fc_certificate *out)
 {

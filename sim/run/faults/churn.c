@@ -9,7 +9,8 @@
 #include "sim/run/priv.h"
 #include "store/util/list.h"
 
-#define LONGEST_US (UINT64_C(1) << 56) /* outlasts any run, and cannot overflow the clock */
+static constexpr uint64_t LONGEST_US = UINT64_C(1)
+                                       << 56; /* outlasts any run, and cannot overflow the clock */
 
 /* Draws a variate with mean 1. */
 static double draw_variate(struct fc_rng *rng, enum fc_length_distribution kind, double shape)

@@ -29,7 +29,7 @@
  * The feed key of a provisional recovery is derived from the recovery key and never stored, so
  * nobody can steal it from a node. A cut-off therefore spares the descriptors that such a key signs
  * later. */
-#define FC_PROVISIONAL_FLOOR (UINT64_C(1) << 40)
+static constexpr uint64_t FC_PROVISIONAL_FLOOR = UINT64_C(1) << 40;
 
 /* Builds an unsigned cut-off for the feed key `signer`. The descriptor's region field holds a text
  * that names this key. That text is written to the buffer `region`, which the result borrows. The

@@ -21,8 +21,8 @@ enum {
     STEP_US = 10, /* minimum gap between activities: a hundred per millisecond */
 };
 
-#define DELETIONS_KEPT        (1024u * 1024)
-#define DELETION_KEPT_SECONDS ((uint64_t)365 * 24 * 3600)
+#define DELETIONS_KEPT (1024u * 1024)
+static constexpr uint64_t DELETION_KEPT_SECONDS = (uint64_t)365 * 24 * 3600;
 
 /* -- rows -------------------------------------------------------------------------------------- */
 

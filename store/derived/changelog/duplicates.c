@@ -14,7 +14,7 @@
 #include "store/kv/core/scan.h"
 #include "store/util/field_table.h"
 
-#define EXPIRY_US ((uint64_t)24 * 3600 * 1000000)
+static constexpr uint64_t EXPIRY_US = (uint64_t)24 * 3600 * 1000000;
 
 enum {
     HASH_BYTES = sizeof(struct fc_hash),

@@ -275,7 +275,7 @@ static enum fc_err write_results(struct fc_verdict_batch *batch, struct fc_index
  * no row is left. */
 static enum fc_err clear_outdated(struct fc_index *index, const struct fc_hash *stamp)
 {
-    static const uint8_t kind = FC_INDEX_VERDICTS;
+    static constexpr uint8_t kind = FC_INDEX_VERDICTS;
     struct fc_index_key key = fc_verdict_key_stamp();
     uint32_t left = CLEAR_ROWS;
     enum fc_err err = fc_verdict_rows_delete(index, fc_span(&kind, 1), &left);

@@ -115,7 +115,7 @@ enum fc_err fc_verdict_sets_get(const struct fc_verdict_sets *sets, uint32_t doc
  * FC_INDEX_PENDING row, which has nothing to do with the verdict "pending". */
 static enum fc_err add_unmerged(struct fc_txn *txn, uint32_t generation, struct fc_docs *docs)
 {
-    static const uint8_t kind = FC_INDEX_PENDING;
+    static constexpr uint8_t kind = FC_INDEX_PENDING;
     struct fc_kv_scan scan = fc_kv_scan(txn, FC_TABLE_INDEX, fc_span(&kind, 1));
     while (fc_kv_scan_next(&scan) && scan.key.len == 1 + sizeof(uint32_t)) {
         struct fc_index_generation row;

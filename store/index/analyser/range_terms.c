@@ -123,7 +123,7 @@ static void add_periods(struct fc_buf *terms, const struct fc_description *about
  * an FC_FILTER_AREA term without a value, as a marker, and one with the sides of each area. */
 static void add_areas(struct fc_analyser *analyser, const struct fc_description *about)
 {
-    static const uint8_t several_areas = FC_FILTER_AREA;
+    static constexpr uint8_t several_areas = FC_FILTER_AREA;
     struct fc_buf *terms = &analyser->terms;
     struct fc_column_box box = fc_column_of_box(about->bbox);
     fc_terms_add_number(terms, FC_COLUMN_WEST, box.west);

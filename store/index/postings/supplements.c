@@ -45,7 +45,7 @@ static enum fc_err check_row(struct fc_txn *txn, struct fc_span key, struct fc_s
 
 enum fc_err fc_supplements_check(struct fc_txn *txn)
 {
-    static const uint8_t kind = FC_INDEX_SUPPLEMENT;
+    static constexpr uint8_t kind = FC_INDEX_SUPPLEMENT;
     struct fc_kv_scan scan = fc_kv_scan(txn, FC_TABLE_INDEX, fc_span(&kind, 1));
     while (fc_kv_scan_next(&scan))
         scan.err = check_row(txn, scan.key, scan.value);

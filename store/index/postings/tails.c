@@ -41,7 +41,7 @@ enum fc_err fc_tail_get(struct fc_txn *txn, struct fc_span key, struct fc_span r
 /* Finds the first tail's postings key and chunk. `*chunk` is UINT32_MAX if there are no tails. */
 static enum fc_err first_tail(struct fc_txn *txn, struct fc_index_key *key, uint32_t *chunk)
 {
-    static const uint8_t kind = FC_INDEX_TAILS;
+    static constexpr uint8_t kind = FC_INDEX_TAILS;
     struct fc_kv_scan scan = fc_kv_scan(txn, FC_TABLE_INDEX, fc_span(&kind, 1));
     *chunk = UINT32_MAX;
     if (!fc_kv_scan_next(&scan))

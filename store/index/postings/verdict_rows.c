@@ -126,7 +126,7 @@ static enum fc_err check_row(struct fc_span key, struct fc_span value, struct fc
 
 enum fc_err fc_verdict_rows_check(struct fc_txn *txn)
 {
-    static const uint8_t kind = FC_INDEX_VERDICTS;
+    static constexpr uint8_t kind = FC_INDEX_VERDICTS;
     struct fc_docs *with_verdict = fc_docs_create();
     if (!with_verdict)
         return FC_E_NOMEM;

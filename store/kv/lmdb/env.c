@@ -21,10 +21,10 @@
 #include "store/kv/lmdb/spare.h"
 #include "store/util/os/path.h"
 
-static const uint64_t map_bytes_min = (uint64_t)256 << 10;
+static constexpr uint64_t map_bytes_min = (uint64_t)256 << 10;
 
 /* Enough map space for a full journal, even if each change takes a page. */
-static const uint64_t replay_map_bytes = (uint64_t)2 << 30;
+static constexpr uint64_t replay_map_bytes = (uint64_t)2 << 30;
 
 static enum fc_err open_env(struct lmdb *lmdb, const char *path, unsigned flags)
 {

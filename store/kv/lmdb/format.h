@@ -8,7 +8,7 @@
 #include "store/util/bytes.h"
 
 enum { HEADER_BYTES = 16, DEPTH_MAX = 32 };
-#define NO_PAGE UINT64_MAX
+static constexpr uint64_t NO_PAGE = UINT64_MAX;
 
 /* The next three structs are laid out as in the file. A branch or leaf page has this header, then a
  * 16-bit slot with the offset of each node, then free space, then the nodes. */

@@ -39,7 +39,7 @@ enum {
     FLUSH_FREE_BYTES = 32 * 1024 * 1024
 };
 
-static const uint64_t map_bytes_default = (uint64_t)1 << 30;
+static constexpr uint64_t map_bytes_default = (uint64_t)1 << 30;
 
 /* The key under which FORMAT is stored. It is in LMDB's main database, beside the tables' names. */
 static const char format_name[] = "fedcat.format";

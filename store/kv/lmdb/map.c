@@ -8,11 +8,11 @@
 #include "store/kv/lmdb/files.h"
 #include "store/kv/lmdb/internal.h"
 
-static const uint64_t map_bytes_ceiling = (uint64_t)1 << 45;
+static constexpr uint64_t map_bytes_ceiling = (uint64_t)1 << 45;
 
 /* The margin is the map space that should be free when a write transaction begins. It is a quarter
  * of the map, up to this size. */
-static const uint64_t margin_bytes_max = (uint64_t)64 << 20;
+static constexpr uint64_t margin_bytes_max = (uint64_t)64 << 20;
 
 uint64_t fc_lmdb_used_bytes(const struct lmdb *lmdb)
 {

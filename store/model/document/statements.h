@@ -67,7 +67,7 @@ struct fc_stmt_subject {
  * that state it. This is the number of bits. Any further issuers share the last one. */
 enum { FC_STMT_ISSUERS = 32 };
 /* The mask of a value that was copied in from another entry (graft.h). */
-#define FC_STMT_GRAFTED UINT32_MAX
+static constexpr uint32_t FC_STMT_GRAFTED = UINT32_MAX;
 
 struct fc_statements {
     const struct fc_stmt_node *const *nodes;

@@ -11,7 +11,7 @@
 #include "store/rdf/graph/canon.h"
 
 /* Stands for a missing node index or label. */
-#define FC_CANON_NONE UINT32_MAX
+static constexpr uint32_t FC_CANON_NONE = UINT32_MAX;
 
 struct fc_canon_digest {
     char hex[97]; /* NUL-terminated; large enough for SHA-384 */

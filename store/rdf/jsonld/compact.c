@@ -385,7 +385,7 @@ static enum fc_err add_graph(struct fc_ld *ld, struct fc_ld_context *context,
 static enum fc_err add_item(struct fc_ld *ld, struct fc_ld_context *context, struct fc_ld_out *node,
                             struct fc_span iri, unsigned flags, struct fc_ld_item *item)
 {
-    static const unsigned map_containers = BIT(LANGUAGE) | BIT(INDEX) | BIT(ID) | BIT(TYPE);
+    static constexpr unsigned map_containers = BIT(LANGUAGE) | BIT(INDEX) | BIT(ID) | BIT(TYPE);
     struct fc_span name, key;
     struct fc_ld_out *target, *value;
     enum fc_err err = fc_ld_compact_iri(ld, context, iri, item, flags | FC_LD_USE_VOCAB, &name);

@@ -216,7 +216,7 @@ static enum fc_err apply_remote(struct fc_ld *ld, struct fc_ld_context *active,
 static enum fc_err collect_entries(struct fc_ld *ld, struct fc_ld_context *context,
                                    const struct fc_json_view *local, struct settings *settings)
 {
-    static const unsigned setting_keywords =
+    static constexpr unsigned setting_keywords =
         FC_LD_BIT(FC_LD_AT_BASE) | FC_LD_BIT(FC_LD_AT_DIRECTION) | FC_LD_BIT(FC_LD_AT_IMPORT) |
         FC_LD_BIT(FC_LD_AT_LANGUAGE) | FC_LD_BIT(FC_LD_AT_PROPAGATE) |
         FC_LD_BIT(FC_LD_AT_PROTECTED) | FC_LD_BIT(FC_LD_AT_VERSION) | FC_LD_BIT(FC_LD_AT_VOCAB);

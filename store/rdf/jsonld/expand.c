@@ -192,7 +192,7 @@ enum fc_err fc_ld_object_expand_member(struct fc_ld_object *object,
                                        const struct fc_json_view *member,
                                        const struct fc_ld_term *term, struct fc_ld_result *out)
 {
-    static const unsigned map_containers =
+    static constexpr unsigned map_containers =
         FC_LD_BIT(FC_LD_AT_INDEX) | FC_LD_BIT(FC_LD_AT_ID) | FC_LD_BIT(FC_LD_AT_TYPE);
     struct fc_ld_place place = {
         .under = FC_LD_UNDER_KEY, .context = object->context, .key = member, .term = term};

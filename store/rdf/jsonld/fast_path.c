@@ -83,7 +83,7 @@ static enum fc_err expand_keys(const struct fc_ld_object *object, struct keys *k
  * graph, a JSON literal or a map. A map is an object under any container but @set. */
 static bool can_emit_directly(const struct fc_json_view *member, const struct fc_ld_term *term)
 {
-    static const unsigned wrapping = FC_LD_BIT(FC_LD_AT_LIST) | FC_LD_BIT(FC_LD_AT_GRAPH);
+    static constexpr unsigned wrapping = FC_LD_BIT(FC_LD_AT_LIST) | FC_LD_BIT(FC_LD_AT_GRAPH);
     unsigned container = term ? term->container & ~FC_LD_BIT(FC_LD_AT_SET) : 0;
     return !(container & wrapping) && !(container && member->kind == FC_JSON_OBJECT) &&
            !(term && term->type.keyword == FC_LD_AT_JSON);

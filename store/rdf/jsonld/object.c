@@ -90,10 +90,10 @@ static bool is_json_type(const struct fc_span *type)
  * or conflicting entry is reported and dropped. */
 static enum fc_err repair_value(struct fc_ld_object *object, struct fc_ld_item *item)
 {
-    static const unsigned allowed = FC_LD_BIT(FC_LD_AT_DIRECTION) | FC_LD_BIT(FC_LD_AT_INDEX) |
-                                    FC_LD_BIT(FC_LD_AT_LANGUAGE) | FC_LD_BIT(FC_LD_AT_TYPE) |
-                                    FC_LD_BIT(FC_LD_AT_VALUE);
-    static const unsigned string_keywords =
+    static constexpr unsigned allowed = FC_LD_BIT(FC_LD_AT_DIRECTION) | FC_LD_BIT(FC_LD_AT_INDEX) |
+                                        FC_LD_BIT(FC_LD_AT_LANGUAGE) | FC_LD_BIT(FC_LD_AT_TYPE) |
+                                        FC_LD_BIT(FC_LD_AT_VALUE);
+    static constexpr unsigned string_keywords =
         FC_LD_BIT(FC_LD_AT_LANGUAGE) | FC_LD_BIT(FC_LD_AT_DIRECTION);
     /* Messages name the property that holds the object, if there is one. */
     const struct fc_json_view *member = object->key ? object->key : object->value;
@@ -159,7 +159,7 @@ static enum fc_err finish_value(struct fc_ld_object *object, struct fc_ld_result
  * its contents. */
 static enum fc_err finish_list(struct fc_ld_object *object, struct fc_ld_result *out)
 {
-    static const unsigned list_or_set = FC_LD_BIT(FC_LD_AT_LIST) | FC_LD_BIT(FC_LD_AT_SET);
+    static constexpr unsigned list_or_set = FC_LD_BIT(FC_LD_AT_LIST) | FC_LD_BIT(FC_LD_AT_SET);
     unsigned keywords = object->keywords & ~FC_LD_BIT(FC_LD_AT_INDEX);
     enum fc_err err = FC_OK;
     const bool has_extra_keywords = keywords == list_or_set || (keywords & ~list_or_set);

@@ -267,13 +267,13 @@ static bool is_valid_container(unsigned bits)
 
 static enum fc_err set_container(struct definition *def)
 {
-    static const unsigned known = FC_LD_BIT(FC_LD_AT_GRAPH) | FC_LD_BIT(FC_LD_AT_ID) |
-                                  FC_LD_BIT(FC_LD_AT_INDEX) | FC_LD_BIT(FC_LD_AT_LANGUAGE) |
-                                  FC_LD_BIT(FC_LD_AT_LIST) | FC_LD_BIT(FC_LD_AT_SET) |
-                                  FC_LD_BIT(FC_LD_AT_TYPE);
-    static const unsigned since_1_1 =
+    static constexpr unsigned known = FC_LD_BIT(FC_LD_AT_GRAPH) | FC_LD_BIT(FC_LD_AT_ID) |
+                                      FC_LD_BIT(FC_LD_AT_INDEX) | FC_LD_BIT(FC_LD_AT_LANGUAGE) |
+                                      FC_LD_BIT(FC_LD_AT_LIST) | FC_LD_BIT(FC_LD_AT_SET) |
+                                      FC_LD_BIT(FC_LD_AT_TYPE);
+    static constexpr unsigned since_1_1 =
         FC_LD_BIT(FC_LD_AT_GRAPH) | FC_LD_BIT(FC_LD_AT_ID) | FC_LD_BIT(FC_LD_AT_TYPE);
-    static const unsigned reversible = FC_LD_BIT(FC_LD_AT_SET) | FC_LD_BIT(FC_LD_AT_INDEX);
+    static constexpr unsigned reversible = FC_LD_BIT(FC_LD_AT_SET) | FC_LD_BIT(FC_LD_AT_INDEX);
     const struct fc_json_view *container = def->entries->by_keyword[FC_LD_AT_CONTAINER];
     struct fc_json_view single;
     unsigned bits = 0;
@@ -418,7 +418,7 @@ static enum fc_err build_term(struct definition *def)
  * {"@id": value}. */
 static void read_entries(const struct fc_json_view *value, struct entries *entries)
 {
-    static const unsigned known =
+    static constexpr unsigned known =
         FC_LD_BIT(FC_LD_AT_ID) | FC_LD_BIT(FC_LD_AT_REVERSE) | FC_LD_BIT(FC_LD_AT_CONTAINER) |
         FC_LD_BIT(FC_LD_AT_CONTEXT) | FC_LD_BIT(FC_LD_AT_DIRECTION) | FC_LD_BIT(FC_LD_AT_INDEX) |
         FC_LD_BIT(FC_LD_AT_LANGUAGE) | FC_LD_BIT(FC_LD_AT_NEST) | FC_LD_BIT(FC_LD_AT_PREFIX) |

@@ -13,7 +13,7 @@
 /* -- attributes -------------------------------------------------------------------------------- */
 
 /* A column holds the steps plus one, because 0 means that there is no value. */
-static const uint32_t most_steps = UINT32_MAX - 1;
+static constexpr uint32_t most_steps = UINT32_MAX - 1;
 
 /* Returns the "TB" of "2 TB". */
 static struct fc_span unit_of(struct fc_span amount)

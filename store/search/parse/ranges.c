@@ -47,7 +47,7 @@ bool fc_range_split(struct fc_span text, struct fc_range_ends *out)
     return out->low.len + out->high.len > 0;
 }
 
-static const double rounding_error = 1e-6;
+static constexpr double rounding_error = 1e-6;
 
 double fc_range_lowest_whole(double low, bool is_excluded)
 {

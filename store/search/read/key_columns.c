@@ -11,7 +11,8 @@
 
 #include <stdlib.h>
 
-#define AMBIGUOUS UINT64_MAX /* as a version: several rows have the document's short hash */
+static constexpr uint64_t AMBIGUOUS =
+    UINT64_MAX; /* as a version: several rows have the document's short hash */
 
 enum {
     PROBES_MAX = 8,

@@ -6,7 +6,7 @@
 #include "store/util/text.h"
 
 enum { HIGH_SURROGATES = 0xd800, LOW_SURROGATES = 0xdc00, SURROGATES_END = 0xe000 };
-static const uint32_t invalid_code = UINT32_MAX; /* in place of a code point */
+static constexpr uint32_t invalid_code = UINT32_MAX; /* in place of a code point */
 
 uint8_t fc_json_parser_skip_space(struct fc_json_parser *parser)
 {

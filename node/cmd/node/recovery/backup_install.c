@@ -26,7 +26,7 @@ static enum fc_err copy_file(const char *from, const char *to)
         out = open(to, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
     enum fc_err err = out < 0 ? fc_file_error(errno) : FC_OK;
 
-    static const size_t chunk_bytes = 1024 * 1024;
+    static constexpr size_t chunk_bytes = 1024 * 1024;
     uint8_t *chunk = malloc(chunk_bytes);
     ssize_t bytes_read = 1;
     while (err == FC_OK && bytes_read > 0) {

@@ -6,7 +6,7 @@
 #include "node/os/clock.h"
 #include "store/model/description/document.h"
 
-static const uint64_t SECOND_US = 1000ULL * 1000;
+static constexpr uint64_t SECOND_US = 1000ULL * 1000;
 enum { RETRY_SECONDS = 3600 }; /* after a refusal, or if the entry was taken down or deleted */
 
 /* Publishes the list in the operator's feed. The entry's key is derived from the list's issuer and

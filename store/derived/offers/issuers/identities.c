@@ -8,7 +8,7 @@
 enum { NUMBER_LENGTH_MAX = 40, DOMAIN_LENGTH_MAX = 253 };
 
 /* The index under which `by_value` keeps a value that counts for nobody. */
-static const uint32_t nobody = UINT32_MAX;
+static constexpr uint32_t nobody = UINT32_MAX;
 
 const char *fc_identity_kind_name(enum fc_identity_kind kind)
 {

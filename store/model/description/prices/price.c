@@ -14,8 +14,8 @@
 #include "store/model/price/pricing.h"
 #include "store/model/vocabulary/tables.h"
 
-enum { PRICE_LEVELS_MAX = 4 }; /* of offers within offers */
-#define ROUNDING 0.005         /* by which a total may differ from its parts */
+enum { PRICE_LEVELS_MAX = 4 };            /* of offers within offers */
+static constexpr double ROUNDING = 0.005; /* by which a total may differ from its parts */
 
 struct collector {
     struct fc_describer *describer;

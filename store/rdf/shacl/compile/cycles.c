@@ -8,7 +8,7 @@
 #include "store/rdf/shacl/compiled.h"
 #include "store/util/list.h"
 
-#define NO_VERTEX UINT32_MAX
+static constexpr uint32_t NO_VERTEX = UINT32_MAX;
 
 struct vertex {
     size_t first_edge, next_edge, end_edge; /* its range in `edges`, and the next one to follow */

@@ -3,8 +3,8 @@
 #include "store/util/ascii.h"
 
 enum { DAY_S = 86400, LARGEST_ZONE_OFFSET_S = 14 * 3600 };
-static const int64_t huge_number = 100000000000; /* the smallest number with 12 digits */
-static const int64_t attoseconds_per_second = 1000000000000000000;
+static constexpr int64_t huge_number = 100000000000; /* the smallest number with 12 digits */
+static constexpr int64_t attoseconds_per_second = 1000000000000000000;
 
 static bool accept(const char **at, char c)
 {

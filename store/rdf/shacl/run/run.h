@@ -16,7 +16,7 @@
  * so an id of the data graph can be used as a node without conversion. */
 typedef uint64_t fc_shacl_node;
 enum fc_shacl_origin { FC_SHACL_IN_DATA, FC_SHACL_IN_BACKGROUND, FC_SHACL_IN_SHAPES };
-#define FC_SHACL_NO_NODE UINT64_MAX
+static constexpr uint64_t FC_SHACL_NO_NODE = UINT64_MAX;
 
 /* A growable array of nodes. It is also used for indexes of memos and shapes. */
 struct fc_shacl_nodes {
@@ -69,7 +69,7 @@ struct fc_shacl_memo {
     uint64_t reported;
 };
 
-#define FC_SHACL_NO_MEMO UINT32_MAX
+static constexpr uint32_t FC_SHACL_NO_MEMO = UINT32_MAX;
 
 struct fc_shacl_results {
     struct fc_shacl_result *items;

@@ -11,7 +11,7 @@
 #include "tests/support/ledger.h"
 #include "tests/support/world.h"
 
-static const uint64_t second_us = 1000000;
+static constexpr uint64_t second_us = 1000000;
 
 static void those_reached_lately_come_first(void **state)
 {

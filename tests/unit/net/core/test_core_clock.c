@@ -12,8 +12,8 @@
 #include "tests/support/world.h"
 
 enum { PARIS, BERLIN, OSLO, NODES };
-static const uint64_t second_us = 1000000;
-static const uint64_t day_ms = 86400000;
+static constexpr uint64_t second_us = 1000000;
+static constexpr uint64_t day_ms = 86400000;
 
 static struct fc_world *begin(uint32_t count)
 {

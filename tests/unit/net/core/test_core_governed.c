@@ -9,7 +9,7 @@
 
 #include "tests/support/world.h"
 
-static const uint64_t second_us = 1000000;
+static constexpr uint64_t second_us = 1000000;
 enum { PARIS, LYON, BERLIN, BONN, NODES, OWNER = BONN };
 
 static struct fc_world *begin(uint64_t seed)

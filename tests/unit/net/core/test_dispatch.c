@@ -10,7 +10,7 @@
 #include "tests/support/world.h"
 
 enum { PARIS, BERLIN };
-static const uint64_t second_us = 1000000;
+static constexpr uint64_t second_us = 1000000;
 
 /* The first delta on its way to berlin is kept, and lost. */
 static bool keep_delta(void *ctx, uint32_t from, uint32_t to, struct fc_buf *message)

@@ -11,7 +11,7 @@
 #include "tests/support/world.h"
 
 enum { PARIS, BERLIN };
-static const uint64_t second_us = 1000000, minute_us = 60000000;
+static constexpr uint64_t second_us = 1000000, minute_us = 60000000;
 
 /* Berlin dials paris. */
 static struct fc_world *found(bool berlin_dials_only)

@@ -11,7 +11,7 @@
 #include "net/view/registry.h"
 #include "tests/support/world.h"
 
-static const uint64_t second_us = 1000000;
+static constexpr uint64_t second_us = 1000000;
 enum { SELF, PARIS, LYON };
 
 struct outcome {

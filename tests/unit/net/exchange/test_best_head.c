@@ -9,7 +9,7 @@
 #include "net/session/core_state.h"
 #include "tests/support/world.h"
 
-static const uint64_t second_us = 1000000;
+static constexpr uint64_t second_us = 1000000;
 enum { PARIS, LYON, OWNER, NODES };
 
 static struct fc_world *begin(void)

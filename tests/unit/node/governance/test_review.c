@@ -13,7 +13,7 @@
 #include "node/state/home/certificate_expiry.h"
 #include "tests/support/command.h"
 
-#define DAY_MS ((uint64_t)24 * 3600 * 1000)
+static constexpr uint64_t DAY_MS = (uint64_t)24 * 3600 * 1000;
 
 static void an_end_is_told_a_month_before(void **state)
 {

@@ -10,7 +10,8 @@
 #include "sim/network/distributions.h"
 
 enum { DRAWS = 40000, LATENCY_US = 100000, JITTER_US = 10000, POINTS = 6 };
-#define TOLERANCE 0.01 /* Kolmogorov-Smirnov at the 0.1 % level: 1.95 / sqrt(DRAWS) */
+static constexpr double TOLERANCE =
+    0.01; /* Kolmogorov-Smirnov at the 0.1 % level: 1.95 / sqrt(DRAWS) */
 
 static struct fc_rng seeded(void)
 {

@@ -11,7 +11,7 @@
 #include "store/derived/changelog/writer.h"
 #include "store/util/json/json.h"
 
-static const uint64_t day_us = 24ull * 3600 * 1000000;
+static constexpr uint64_t day_us = 24ull * 3600 * 1000000;
 
 struct subscriber {
     struct fc_test_case *test;

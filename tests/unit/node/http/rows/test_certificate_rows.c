@@ -16,8 +16,8 @@
 #include "store/core/record/entry.h"
 #include "store/model/description/origin.h"
 
-static const uint64_t NOW_MS = 1767225600000; /* the start of 2026 */
-static const uint64_t DAY_MS = 86400000;
+static constexpr uint64_t NOW_MS = 1767225600000; /* the start of 2026 */
+static constexpr uint64_t DAY_MS = 86400000;
 
 static const struct fc_code *scheme(const char *code)
 {

@@ -13,7 +13,7 @@
 #include "node/http/rows/fact_rows.h"
 #include "store/util/append.h"
 
-static const uint64_t NOW_MS = 1767225600000; /* the start of 2026 */
+static constexpr uint64_t NOW_MS = 1767225600000; /* the start of 2026 */
 
 static void assert_text(struct fc_buf *out, const char *wanted)
 {

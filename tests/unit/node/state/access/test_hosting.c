@@ -14,7 +14,7 @@
 #include "tests/support/keys.h"
 #include "tests/support/tempdir.h"
 
-static const uint64_t day_ms = 86400000;
+static constexpr uint64_t day_ms = 86400000;
 
 struct fixture {
     struct fc_test_federation fed;

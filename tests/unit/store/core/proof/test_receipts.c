@@ -19,7 +19,7 @@
 
 static const char key[] = "https://acme.example/offers/1";
 static const char vectors_path[] = FEDCAT_SOURCE_DIR "/tests/vectors/receipts.json";
-static const uint64_t later_ms = FC_TEST_NOW_MS + 3600 * 1000;
+static constexpr uint64_t later_ms = FC_TEST_NOW_MS + 3600 * 1000;
 
 struct scene {
     struct fc_test_federation fed;

@@ -13,7 +13,7 @@
 #include "store/kv/core/scan.h"
 
 enum { LINES_MAX = 1024 };
-static const uint64_t start_us = 1700000000ull * 1000000;
+static constexpr uint64_t start_us = 1700000000ull * 1000000;
 
 struct told {
     char text[64]; /* "+urn:one", "~urn:one", "-urn:one" */

@@ -12,7 +12,7 @@
 #include "tests/support/core_node.h"
 #include "tests/support/home.h"
 
-static const uint64_t minute_us = 60000000;
+static constexpr uint64_t minute_us = 60000000;
 
 static bool is_paused(struct fc_timekeeping *watch, const struct fc_config *config)
 {

@@ -29,7 +29,7 @@ struct row {
 
 static void describe(const char *members, struct fc_buf *filters, struct fc_buf *unread)
 {
-    static const uint64_t new_year_2027_ms = 1798761600000;
+    static constexpr uint64_t new_year_2027_ms = 1798761600000;
     struct fc_buf json = {};
     struct fc_document document;
     fc_buf_format(&json,
