@@ -87,7 +87,7 @@ static void heed_gate(struct fc_erasure_pass *pass)
 void fc_erasure_pass_run(struct fc_erasure_pass *pass, bool scheduled)
 {
     struct fc_erasure erasure;
-    fc_erasure_read(&pass->cli->home, &erasure);
+    (void)fc_erasure_read(&pass->cli->home, &erasure);
     if (erasure.since_ms == 0 || erasure.since_ms > pass->now_ms)
         erasure.since_ms = pass->now_ms;
     pass->keep_after_ms = scheduled ? grace_from_ms(pass, &erasure) : pass->now_ms;

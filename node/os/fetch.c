@@ -248,14 +248,14 @@ static bool has_proxy_failed(const struct fc_fetch *fetch, CURLcode result, long
     long tunnel = 0;
     curl_easy_getinfo(fetch->curl, CURLINFO_HTTP_CONNECTCODE, &tunnel);
     if (code == 407 || tunnel == 407) {
-        fc_error_set(fault, FC_E_IO,
-                     "the outbound proxy requires a valid user name and password in its URL");
+        (void)fc_error_set(fault, FC_E_IO,
+                           "the outbound proxy requires a valid user name and password in its URL");
     } else if (tunnel >= 300) {
-        fc_error_set(fault, FC_E_IO, "the outbound proxy did not connect to the host (status %ld)",
-                     tunnel);
+        (void)fc_error_set(fault, FC_E_IO, "the outbound proxy did not connect to the host (status %ld)",
+                           tunnel);
     } else if (result == CURLE_COULDNT_RESOLVE_PROXY || result == CURLE_COULDNT_CONNECT ||
                result == CURLE_NOT_BUILT_IN) {
-        fc_error_set(
+        (void)fc_error_set(
             fault, FC_E_IO,
             "cannot connect to the outbound proxy: check outbound_proxy in fedcat.yaml, or "
             "http_proxy and https_proxy");

@@ -166,11 +166,11 @@ static enum fc_err supervise(pid_t pid, int input, struct limits limits, struct 
         continue;
 
     if (err == FC_E_AGAIN)
-        fc_error_set(error, err, "did not finish within %" PRIu64 " s", timeout_ms / 1000);
+        (void)fc_error_set(error, err, "did not finish within %" PRIu64 " s", timeout_ms / 1000);
     else if (err == FC_E_BOUND)
-        fc_error_set(error, err, "printed more than %zu bytes", bytes_max);
+        (void)fc_error_set(error, err, "printed more than %zu bytes", bytes_max);
     else if (err != FC_OK)
-        fc_error_set(error, err, "failed: %s", fc_err_text(err));
+        (void)fc_error_set(error, err, "failed: %s", fc_err_text(err));
     else if (WIFSIGNALED(status))
         err = fc_error_set(error, FC_E_IO, "was ended by signal %d", WTERMSIG(status));
     else if (status != 0)

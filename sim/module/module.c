@@ -72,9 +72,9 @@ const struct fedcat_protocol *fc_module_open(const char *path, struct fc_error *
     /* Loading is confined while the runs in an archive are reproduced: to the unpacked archive with
      * --run-modules, and otherwise to nothing. */
     if (!is_allowed(path)) {
-        fc_error_set(error, FC_E_FORMAT, "%.150s %s", path,
-                     confined_to[0] ? "is not a file of the archive"
-                                    : "is native code, which needs --run-modules");
+        (void)fc_error_set(error, FC_E_FORMAT, "%.150s %s", path,
+                           confined_to[0] ? "is not a file of the archive"
+                                          : "is native code, which needs --run-modules");
         return nullptr;
     }
 
@@ -83,20 +83,21 @@ const struct fedcat_protocol *fc_module_open(const char *path, struct fc_error *
     snprintf(explicit_path, sizeof explicit_path, "%s%s", strchr(path, '/') ? "" : "./", path);
     void *handle = dlopen(explicit_path, RTLD_NOW | RTLD_LOCAL | RTLD_NODELETE);
     if (!handle) {
-        fc_error_set(error, FC_E_FORMAT,
-                     "%.200s; build it with: cc -shared -fPIC -o NAME.so NAME.c", dlerror());
+        (void)fc_error_set(error, FC_E_FORMAT,
+                           "%.200s; build it with: cc -shared -fPIC -o NAME.so NAME.c", dlerror());
         return nullptr;
     }
 
     const struct fedcat_protocol *protocol = dlsym(handle, "fedcat_module");
     dlclose(handle); /* RTLD_NODELETE keeps it loaded */
     if (!protocol)
-        fc_error_set(error, FC_E_FORMAT,
-                     "%.150s has no symbol fedcat_module; define 'const struct fedcat_protocol "
-                     "fedcat_module', without static",
-                     path);
+        (void)fc_error_set(
+            error, FC_E_FORMAT,
+            "%.150s has no symbol fedcat_module; define 'const struct fedcat_protocol "
+            "fedcat_module', without static",
+            path);
     else if (protocol->abi != FEDCAT_MODULE_ABI)
-        fc_error_set(
+        (void)fc_error_set(
             error, FC_E_FORMAT,
             "%.120s has ABI version %u, but this program needs %u; set .abi = FEDCAT_MODULE_ABI "
             "and compile it with this version's fedcat_module.h",

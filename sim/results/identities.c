@@ -61,8 +61,8 @@ static void expect_at_most(struct verdict *verdict, const char *part_name, doubl
     if (!verdict->holds || !exceeds(part, total))
         return;
     verdict->holds = false;
-    fc_error_set(verdict->error, FC_E_FORMAT, "%s (%.15g) exceeds %s (%.15g)", part_name, part,
-                 total_name, total);
+    (void)fc_error_set(verdict->error, FC_E_FORMAT, "%s (%.15g) exceeds %s (%.15g)", part_name,
+                       part, total_name, total);
 }
 
 static void expect_equal(struct verdict *verdict, const char *name, double value,

@@ -381,7 +381,7 @@ enum fc_err fc_fleet_create(const struct fc_fleet_config *config, struct fc_flee
     for (uint32_t i = 0; err == FC_OK && i < fleet->nodes; i++)
         fc_fleet_apply_class(fleet, i);
     if (err != FC_OK && error->text[0] == 0)
-        fc_error_set(error, err, "cannot create %u nodes: %s", fleet->nodes, fc_err_text(err));
+        (void)fc_error_set(error, err, "cannot create %u nodes: %s", fleet->nodes, fc_err_text(err));
     return err;
 }
 

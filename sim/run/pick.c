@@ -166,8 +166,8 @@ const char *fc_run_pick_fault(const struct fc_run *run, const struct fc_pick *pi
         return NULL;
     for (uint32_t i = 0; i < pick->count; i++)
         if (!is_country(&run->topology, pick->countries[i])) {
-            fc_underlay_refuse_country(&run->topology, pick->countries[i],
-                                       "which is not a country in the topology", why);
+            (void)fc_underlay_refuse_country(&run->topology, pick->countries[i],
+                                             "which is not a country in the topology", why);
             return why->text;
         }
     if (found > 0)

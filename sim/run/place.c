@@ -67,9 +67,9 @@ static enum fc_err init_group_placement(struct fc_run *run, uint32_t group,
     enum fc_err err =
         fc_placement_init(placement, &run->sites, &spec, run->usable_sites, &rng, &fault);
     if (err != FC_OK)
-        fc_error_set(run->error, err, "%s: %s%s %s", scenario->name,
-                     group == FC_CLASS_NONE ? "placement" : "class ",
-                     group == FC_CLASS_NONE ? "" : scenario->classes[group].name, fault.text);
+        (void)fc_error_set(run->error, err, "%s: %s%s %s", scenario->name,
+                           group == FC_CLASS_NONE ? "placement" : "class ",
+                           group == FC_CLASS_NONE ? "" : scenario->classes[group].name, fault.text);
     return err;
 }
 

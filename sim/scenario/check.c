@@ -397,7 +397,7 @@ enum fc_err fc_scenario_check_small(const struct fc_scenario_source *source,
     for (uint32_t i = 0; err == FC_OK && i < scenario->small_count; i++) {
         err = fc_scenario_set(&copy, scenario->small[i], &inner);
         if (err != FC_OK)
-            fc_scenario_fail(source, err, list ? &list->nodes[i] : NULL, "small: %s", inner.text);
+            (void)fc_scenario_fail(source, err, list ? &list->nodes[i] : NULL, "small: %s", inner.text);
     }
     fc_scenario_finish(&copy);
     return err;

@@ -54,7 +54,7 @@ enum fc_err fc_scenario_fail(const struct fc_scenario_source *source, enum fc_er
     struct fc_error *error = source->error;
     va_list args;
     va_start(args, format);
-    fc_error_vset(error, err, format, args);
+    (void)fc_error_vset(error, err, format, args);
     va_end(args);
     if (at && source->lines) {
         return fc_error_set(error, err, "%.200s:%u:%u: %s", source->name, at->line, at->column,

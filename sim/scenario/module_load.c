@@ -284,17 +284,19 @@ bool fc_scenario_modules_fit(const struct fc_scenario *scenario, struct fc_scena
             return false;
         assert(module.protocol);
         if (i == FC_SCENARIO_MODULES_MAX) {
-            module_error(scenario, name, nullptr, clash,
-                         "exceeds the limit of %d modules in a scenario", FC_SCENARIO_MODULES_MAX);
+            (void)module_error(scenario, name, nullptr, clash,
+                               "exceeds the limit of %d modules in a scenario",
+                               FC_SCENARIO_MODULES_MAX);
             return false;
         }
         bool needs_light_nodes =
             module.protocol->on_packet && fc_scenario_uses_module(scenario, name);
         if (needs_light_nodes && scenario->federation.kind != FC_NODE_LIGHT) {
-            module_error(scenario, name, nullptr, clash,
-                         "is %s, which sends packets of its own and so needs light nodes; set "
-                         "federation.kind: light",
-                         name);
+            (void)module_error(
+                scenario, name, nullptr, clash,
+                "is %s, which sends packets of its own and so needs light nodes; set "
+                "federation.kind: light",
+                name);
             return false;
         }
     }

@@ -34,8 +34,8 @@ static struct fc_module_spec *find_or_add_entry(const struct fc_scenario_source 
     if (found)
         return &modules->items[found - modules->items];
     if (modules->count == FC_SCENARIO_MODULES_MAX) {
-        fc_scenario_fail(source, FC_E_BOUND, at, "modules has more than %d entries",
-                         FC_SCENARIO_MODULES_MAX);
+        (void)fc_scenario_fail(source, FC_E_BOUND, at, "modules has more than %d entries",
+                               FC_SCENARIO_MODULES_MAX);
         return nullptr;
     }
     struct fc_module_spec *spec = &modules->items[modules->count++];

@@ -58,7 +58,7 @@ static enum fc_err set_item(const struct fc_scenario_source *source,
         err = add_item(section, scenario, item);
         if (err != FC_OK) {
             fc_item_finish(section, item);
-            fc_scenario_fail(source, err, NULL, "out of memory");
+            (void)fc_scenario_fail(source, err, NULL, "out of memory");
         }
     } else if (err == FC_OK) {
         memcpy((uint8_t *)item + section->line_offset, (uint8_t *)held + section->line_offset,
@@ -89,7 +89,7 @@ static enum fc_err set_word(const struct fc_scenario_source *source,
     if (err == FC_OK)
         err = fc_yaml_parse(fc_buf_span(&text), FC_SCENARIO_BYTES_MAX, &root, &fault);
     if (err != FC_OK)
-        fc_scenario_fail(source, err, NULL, "out of memory");
+        (void)fc_scenario_fail(source, err, NULL, "out of memory");
     else
         err = set_item(source, section, index, &root, scenario);
 out:

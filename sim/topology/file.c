@@ -177,8 +177,8 @@ enum fc_err fc_topology_save(const struct fc_topology *topology, const char *pat
     struct fc_topology_fault inner = {{0}};
     enum fc_err err = render(topology, fc_topology_format_of(path, format), &text, &inner);
     if (err != FC_OK)
-        fc_topology_fail(fault, err, "%.100s: %.200s", path,
-                         inner.text[0] ? inner.text : fc_err_text(err));
+        (void)fc_topology_fail(fault, err, "%.100s: %.200s", path,
+                               inner.text[0] ? inner.text : fc_err_text(err));
     else
         err = put(path, fc_buf_span(&text), fault);
     fc_buf_finish(&text);

@@ -365,7 +365,7 @@ enum fc_err fc_topology_generate(const struct fc_topology_spec *spec, uint64_t s
         return err;
     err = make(&filled, seed, out, fault);
     if (err == FC_E_NOMEM)
-        fc_topology_fail(fault, err, "%s", fc_err_text(err));
+        (void)fc_topology_fail(fault, err, "%s", fc_err_text(err));
     if (err != FC_OK)
         fc_topology_finish(out);
     return err;

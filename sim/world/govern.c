@@ -504,5 +504,5 @@ void fc_world_describe(struct fc_world *world, uint32_t index)
     fc_buf_finish(&record);
     if (index < world->config.feeds && node->counter == 0)
         /* refused if it is revoked already; a closed gate leaves it to periodic_signing.h */
-        fc_world_publish_as(world, FC_GATE_UNATTENDED, index, index, NULL, 0);
+        (void)fc_world_publish_as(world, FC_GATE_UNATTENDED, index, index, NULL, 0);
 }

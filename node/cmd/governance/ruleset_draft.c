@@ -141,7 +141,7 @@ static void keep_first_mistake(void *ctx, const char *text)
 {
     struct fc_error *mistake = ctx;
     if (!mistake->text[0])
-        fc_error_set(mistake, FC_E_FORMAT, "%s", text);
+        (void)fc_error_set(mistake, FC_E_FORMAT, "%s", text);
 }
 
 /* Refuses a misspelt SHACL term, because entries would seem to meet a rule that nothing checks.

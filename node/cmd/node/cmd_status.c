@@ -412,7 +412,7 @@ static void status_pending_print(const struct fc_home *home, bool running, uint6
 {
     struct fc_pending_summary summary;
     char age[FC_CLOCK_TEXT_BYTES];
-    fc_pending_summary_read(home, &summary);
+    (void)fc_pending_summary_read(home, &summary);
     if (summary.decisions > 0)
         printf("pending     %" PRIu64 " for governors%s, the oldest for %s: run fedcat review\n",
                summary.decisions, running ? "" : " when the node stopped",
@@ -434,7 +434,7 @@ static void status_pending_print(const struct fc_home *home, bool running, uint6
 static void status_pending_json(struct fc_json *json, const struct fc_home *home)
 {
     struct fc_pending_summary summary;
-    fc_pending_summary_read(home, &summary);
+    (void)fc_pending_summary_read(home, &summary);
     fc_json_object(json, "pending");
     fc_json_uint(json, "count", summary.decisions);
     fc_json_uint(json, "renewals", summary.renewals);

@@ -251,7 +251,7 @@ static void check_address(struct check *check, const char *setting, const char *
     if (err == FC_OK) {
         check->sockets[check->socket_count++] = fd;
     } else if (err != FC_E_LOCKED || !claim_port(check, address)) {
-        fc_error_set(&error, err, "%s: %s", setting, error.text);
+        (void)fc_error_set(&error, err, "%s: %s", setting, error.text);
         report_problem(check, FC_E_FORMAT, error.text);
     }
 }

@@ -16,7 +16,7 @@ static void set_malformed(const char *detail, struct fc_error *error)
         fc_terminal_put(stream, fc_span_str(detail), INT_MAX, false);
         (void)fclose(stream);
     }
-    fc_error_set(error, FC_E_FORMAT, "the list of issuers is malformed: %s", safe);
+    (void)fc_error_set(error, FC_E_FORMAT, "the list of issuers is malformed: %s", safe);
 }
 
 /* Sets the list's state and, if the list cannot be used, the matching message. `detail` is used
@@ -26,9 +26,9 @@ static void set_state(struct fc_issuers *issuers, enum fc_issuers_state state, c
 {
     issuers->state = state;
     if (state == FC_ISSUERS_NONE)
-        fc_error_set(error, FC_E_MISSING, "the rules name no trusted issuers");
+        (void)fc_error_set(error, FC_E_MISSING, "the rules name no trusted issuers");
     else if (state == FC_ISSUERS_UNAVAILABLE)
-        fc_error_set(error, FC_E_AGAIN, "the list of issuers has not reached this node yet");
+        (void)fc_error_set(error, FC_E_AGAIN, "the list of issuers has not reached this node yet");
     else if (state == FC_ISSUERS_MALFORMED)
         set_malformed(detail, error);
 }

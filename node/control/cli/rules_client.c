@@ -190,7 +190,7 @@ enum fc_err fc_client_ruleset(struct fc_client *client, const struct fc_hash *ha
     if (err == FC_OK)
         err = fc_ruleset_create(fc_buf_span(&data), out, error);
     else
-        fc_error_set(error, err, "%s", ruleset_error_text(client, err));
+        (void)fc_error_set(error, err, "%s", ruleset_error_text(client, err));
     fc_buf_finish(&data);
     return err;
 }

@@ -26,18 +26,18 @@ static enum fc_err explain_status(unsigned status, struct fc_span body, struct f
     const char *detail = is_json ? fc_json_get_text(problem, "detail") : nullptr;
     enum fc_err err = FC_E_DENIED;
     if (!code || !detail || !fc_text_valid(fc_span_str(detail), 1, FC_TEXT_BYTES_MAX)) {
-        fc_error_set(error, err, "It returned HTTP %u, and does not seem to be a fedcat node.",
-                     status);
+        (void)fc_error_set(error, err,
+                           "It returned HTTP %u, and does not seem to be a fedcat node.", status);
     } else if (status == 404) {
-        fc_error_set(error, err,
-                     "It gives no receipts: it runs an earlier release, or the URL is "
-                     "not that of its front page.");
+        (void)fc_error_set(error, err,
+                           "It gives no receipts: it runs an earlier release, or the URL is "
+                           "not that of its front page.");
     } else {
         if (strcmp(code, "OTHER_HEAD") == 0)
             err = FC_E_STALE;
         else if (status == 401)
             err = FC_E_PERMISSION;
-        fc_error_set(error, err, "%s", detail);
+        (void)fc_error_set(error, err, "%s", detail);
     }
     fc_json_free(problem);
     return err;

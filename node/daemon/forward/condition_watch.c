@@ -150,7 +150,7 @@ static enum fc_err build_notice(const struct fc_condition_watch *watch,
                                 const struct fc_conditions *conditions, struct fc_buf *out)
 {
     struct fc_pending_summary pending;
-    fc_pending_summary_read(watch->home, &pending);
+    (void)fc_pending_summary_read(watch->home, &pending);
     struct fc_json *json = fc_json_create();
     fc_json_object(json, nullptr);
     fc_json_text(json, "event", "conditions");

@@ -42,7 +42,7 @@ enum fc_err fc_forwarder_create(const struct fc_forwarder_setup *setup, struct f
     forwarder->setup = *setup;
     forwarder->round.log = setup->log;
     forwarder->round.source.home = setup->service->home;
-    fc_pending_summary_read(setup->service->home, &forwarder->round.summary);
+    (void)fc_pending_summary_read(setup->service->home, &forwarder->round.summary);
     forwarder->poller = fc_progress_poller_create(setup->service, setup->log);
     return forwarder->poller ? FC_OK : FC_E_NOMEM;
 }

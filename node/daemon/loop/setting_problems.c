@@ -31,10 +31,11 @@ static void check_operator(const struct fc_home *home, const struct fc_config *c
     for (size_t i = 0; i < count; i++)
         is_found = is_found || strcmp(names[i], name) == 0;
     if (count > 0 && !is_found)
-        fc_error_set(error, FC_E_MISSING,
-                     "operator: there is no keys/feed-%s.key; give a feed key's name from fedcat "
-                     "key list, or remove the setting",
-                     name);
+        (void)fc_error_set(
+            error, FC_E_MISSING,
+            "operator: there is no keys/feed-%s.key; give a feed key's name from fedcat "
+            "key list, or remove the setting",
+            name);
     fc_home_names_free(names, count);
 }
 
@@ -48,8 +49,8 @@ static void check_contexts(const struct fc_home *home, const struct fc_config *c
     if (folder)
         closedir(folder);
     else
-        fc_error_set(error, FC_E_IO, "contexts: %s: %s; name a folder, or remove the setting",
-                     config->contexts, strerror(errno));
+        (void)fc_error_set(error, FC_E_IO, "contexts: %s: %s; name a folder, or remove the setting",
+                           config->contexts, strerror(errno));
 }
 
 /* The value may contain a password, so it is not quoted. */
@@ -59,8 +60,9 @@ static void check_proxy(const struct fc_home *home, const struct fc_config *conf
     (void)home;
     const char *proxy = config->outbound_proxy;
     if (proxy && proxy[0] && !fc_fetch_proxy_is_valid(proxy))
-        fc_error_set(error, FC_E_ARG,
-                     "outbound_proxy is not a proxy's URL, such as http://proxy.example:3128");
+        (void)fc_error_set(
+            error, FC_E_ARG,
+            "outbound_proxy is not a proxy's URL, such as http://proxy.example:3128");
 }
 
 static void check_proxy_exceptions(const struct fc_home *home, const struct fc_config *config,
@@ -69,18 +71,19 @@ static void check_proxy_exceptions(const struct fc_home *home, const struct fc_c
     (void)home;
     char item[FC_OUTBOUND_ITEM_BYTES];
     if (config->no_proxy && fc_outbound_proxy_find_bad_exception(config->no_proxy, item))
-        fc_error_set(error, FC_E_ARG,
-                     "no_proxy: \"%.80s\" is not a domain, an IP address or a network; separate "
-                     "them with commas, as in example.org,10.0.0.0/8",
-                     item);
+        (void)fc_error_set(
+            error, FC_E_ARG,
+            "no_proxy: \"%.80s\" is not a domain, an IP address or a network; separate "
+            "them with commas, as in example.org,10.0.0.0/8",
+            item);
 }
 
 static void check_sparql(const struct fc_home *home, const struct fc_config *config,
                          struct fc_error *error)
 {
     if (fc_sparql_check_credentials(&config->sparql, home, error) != FC_OK)
-        fc_error_set(error, FC_E_IO, "sparql.%s: %s",
-                     config->sparql.token_file ? "token_file" : "password_file", error->text);
+        (void)fc_error_set(error, FC_E_IO, "sparql.%s: %s",
+                           config->sparql.token_file ? "token_file" : "password_file", error->text);
 }
 
 static void check_notify_socket(const struct fc_home *home, const struct fc_config *config,
@@ -93,13 +96,13 @@ static void check_notify_socket(const struct fc_home *home, const struct fc_conf
     const size_t longest = sizeof((struct sockaddr_un){}).sun_path - 1;
     char *path = fc_home_resolve(home, listen + strlen(scheme));
     if (path && strlen(path) > longest) {
-        fc_error_set(error, FC_E_ARG, "notify.listen: a socket's path may have at most %zu bytes",
-                     longest);
+        (void)fc_error_set(error, FC_E_ARG,
+                           "notify.listen: a socket's path may have at most %zu bytes", longest);
     } else if (path) {
         const char *folder = dirname(path);
         if (access(folder, W_OK | X_OK) != 0)
-            fc_error_set(error, FC_E_IO, "notify.listen: cannot create a socket in %s: %s", folder,
-                         strerror(errno));
+            (void)fc_error_set(error, FC_E_IO, "notify.listen: cannot create a socket in %s: %s",
+                               folder, strerror(errno));
     }
     free(path);
 }

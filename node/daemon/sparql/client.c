@@ -34,9 +34,9 @@ static enum fc_err read_secret(const struct fc_home *home, const char *name, str
         fc_buf_put(out, text);
         fc_buf_append(out, "", 1);
     } else {
-        fc_error_set(error, FC_E_IO, "cannot use %.200s: %s", name,
-                     err == FC_OK ? "it must contain one line of UTF-8 text"
-                                  : fc_file_err_text(err));
+        (void)fc_error_set(error, FC_E_IO, "cannot use %.200s: %s", name,
+                           err == FC_OK ? "it must contain one line of UTF-8 text"
+                                        : fc_file_err_text(err));
     }
     fc_buf_finish(&file);
     free(path);

@@ -509,7 +509,7 @@ static void handle_failure(struct worker *worker, enum fc_err err)
     char *error = worker->status.error;
     const bool first = !error[0];
     if (!worker->endpoint.error.text[0])
-        fc_error_set(&worker->endpoint.error, err, "%s", fc_err_text(err));
+        (void)fc_error_set(&worker->endpoint.error, err, "%s", fc_err_text(err));
     fc_error_copy_text(&worker->endpoint.error, error, sizeof worker->status.error);
     if (first)
         fc_log_say(worker->setup->log, FC_LOG_WARNING, "sparql: %s; will retry", error);

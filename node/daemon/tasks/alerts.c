@@ -176,8 +176,8 @@ static void report_node(struct fc_alerts *alerts, const struct fc_node *node,
     service->new_nodes++;
     /* The struct fc_error serves only as a text buffer. */
     struct fc_error detail;
-    fc_error_set(&detail, FC_OK, "node %s of %.*s", fc_hex_of(&node->key),
-                 (int)certificate->name.len, (const char *)certificate->name.data);
+    (void)fc_error_set(&detail, FC_OK, "node %s of %.*s", fc_hex_of(&node->key),
+                       (int)certificate->name.len, (const char *)certificate->name.data);
     fc_board_post_event(alerts->log->board, FC_CONDITION_NEW_OWN_NODE, detail.text, detail.text);
     fc_log_say(alerts->log, FC_LOG_WARNING,
                "%.*s has a new node, %s: if you did not add it, the feed key was stolen",

@@ -13,8 +13,8 @@ static void post_expiry(const struct fc_tls_watch *watch, const struct fc_config
     struct fc_error detail;
     if (end_ms == 0 || end_ms > now_ms + (ENDS_SOON_DAYS * 86400ULL * 1000))
         return;
-    fc_error_set(&detail, FC_OK, "%s %s", config->tls_certificate,
-                 fc_expiry_text(end_ms, now_ms, text));
+    (void)fc_error_set(&detail, FC_OK, "%s %s", config->tls_certificate,
+                       fc_expiry_text(end_ms, now_ms, text));
     fc_board_post(watch->log->board, FC_CONDITION_TLS_CERTIFICATE_ENDING, "", detail.text);
 }
 

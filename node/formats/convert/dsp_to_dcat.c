@@ -457,7 +457,7 @@ static enum fc_err expand(struct fc_catalogue *catalogue, struct fc_span respons
     if (err == FC_OK)
         err = fc_ld_compact(ld, items, fc_span_str("{}"), &text);
     if (err == FC_E_FORMAT || err == FC_E_BOUND) {
-        fc_error_set(error, err, "%s", fc_ld_fault(ld)->text);
+        (void)fc_error_set(error, err, "%s", fc_ld_fault(ld)->text);
         error->line = fc_ld_fault(ld)->line;
     }
     if (err == FC_OK)
@@ -481,7 +481,7 @@ static enum fc_err add_datasets(struct fc_catalogue *catalogue, const char *name
         err =
             fc_catalogue_add(catalogue, name, FC_RDF_JSON_LD, fc_buf_span(&text), nullptr, &found);
     if (err != FC_OK && found.text[0])
-        fc_error_set(error, err, "%s", found.text);
+        (void)fc_error_set(error, err, "%s", found.text);
     fc_buf_finish(&text);
     return err;
 }

@@ -78,8 +78,8 @@ enum fc_err fc_dsp_policy_load(const char *path, struct fc_buf *out, struct fc_e
     if (err == FC_OK)
         err = fc_dsp_policy_default(fc_buf_span(&file), out, &cause);
     if (err != FC_OK) {
-        fc_error_set(error, err, "dsp_default_policy: %s: %s", path,
-                     cause.text[0] ? cause.text : fc_file_err_text(err));
+        (void)fc_error_set(error, err, "dsp_default_policy: %s: %s", path,
+                           cause.text[0] ? cause.text : fc_file_err_text(err));
     }
     fc_buf_finish(&file);
     return err;

@@ -141,8 +141,8 @@ static void report_unread(struct archive_import *import, const char *name,
                     error->text[0] ? error->text : "unknown format");
     /* Remember one problem in case no member is readable: the first error, else the first skip. */
     if (!import->first_problem.text[0] || (is_error && !import->first_is_error)) {
-        fc_error_set(&import->first_problem, FC_E_FORMAT,
-                     "none of its files is a readable catalogue. %.40s: %s", member, reason);
+        (void)fc_error_set(&import->first_problem, FC_E_FORMAT,
+                           "none of its files is a readable catalogue. %.40s: %s", member, reason);
         import->first_is_error = is_error;
     }
 

@@ -332,7 +332,7 @@ enum fc_err fc_ces_pointer_check(const struct fc_ces_pointer *pointer, struct fc
         err = fc_hash_eq(&sha, &pointer->sha256) ? FC_OK : FC_E_SIGNATURE;
     }
     if (err == FC_E_SIGNATURE) {
-        fc_error_set(fault, err, "the downloaded credential does not match gx:integrity");
+        (void)fc_error_set(fault, err, "the downloaded credential does not match gx:integrity");
     }
     fc_buf_finish(&canonical);
     return err;

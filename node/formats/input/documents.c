@@ -349,7 +349,7 @@ static void take_fault(void *ctx, unsigned line, unsigned column, const char *te
     if (fault->text[0] == '\0') {
         fault->line = line;
         fault->column = column;
-        fc_error_set(fault, FC_E_JSON, "%s", text);
+        (void)fc_error_set(fault, FC_E_JSON, "%s", text);
     }
 }
 
@@ -367,7 +367,7 @@ enum fc_err fc_documents_single(struct fc_span bytes, struct fc_buf *hold, struc
     if (err != FC_OK)
         return err;
     if (fault->text[0] == '\0' && single.count != 1) {
-        fc_error_set(
+        (void)fc_error_set(
             fault, FC_E_JSON,
             "the input contains %zu documents: send each separately, or use fedcat publish, "
             "which accepts several",

@@ -51,19 +51,21 @@ static enum fc_err explain(enum fc_err err, const struct fc_error *fault, struct
     struct fc_buf storage = {};
     const struct fc_span complaint = first_complaint(messages, &storage);
     if (err == FC_E_MISSING)
-        fc_error_set(error, err, "jq %s. Price lists need it: install the package jq", fault->text);
+        (void)fc_error_set(error, err, "jq %s. Price lists need it: install the package jq",
+                           fault->text);
     else if (fc_span_contains(messages, "allocate memory"))
-        fc_error_set(error, err, "the mapping needs more than the limit of %d MiB of memory",
-                     FC_JQ_MEMORY_BYTES >> 20);
+        (void)fc_error_set(error, err, "the mapping needs more than the limit of %d MiB of memory",
+                           FC_JQ_MEMORY_BYTES >> 20);
     else if (fc_span_contains(complaint, "unexpected include") ||
              fc_span_contains(complaint, "unexpected import"))
-        fc_error_set(error, err, "a mapping cannot use include or import: put it all in one file");
+        (void)fc_error_set(error, err,
+                           "a mapping cannot use include or import: put it all in one file");
     else if (err == FC_E_IO && complaint.len > 0)
-        fc_error_set(error, err, "the mapping failed: %.*s", (int)complaint.len,
-                     (const char *)complaint.data);
+        (void)fc_error_set(error, err, "the mapping failed: %.*s", (int)complaint.len,
+                           (const char *)complaint.data);
     else
-        fc_error_set(error, err, "the mapping %s%s", fault->text,
-                     err == FC_E_IO ? "" : ", which is the limit: look for an endless loop");
+        (void)fc_error_set(error, err, "the mapping %s%s", fault->text,
+                           err == FC_E_IO ? "" : ", which is the limit: look for an endless loop");
     fc_buf_finish(&storage);
     return err == FC_E_MISSING || err == FC_E_NOMEM ? err : FC_E_FORMAT;
 }

@@ -295,12 +295,13 @@ static void on_problem(void *ctx, const struct fc_sheet_problem *problem)
         settle_as_failed(reader, row, text);
     } else if (!row && (!problem->warning || strcmp(problem->code, "unknown_column") == 0)) {
         if (!reader->is_refused && problem->warning)
-            fc_error_set(reader->error, FC_E_FORMAT,
-                         "the mapping's rows have the unknown heading \"%.60s\": use those of "
-                         "fedcat import --template",
-                         problem->heading);
+            (void)fc_error_set(
+                reader->error, FC_E_FORMAT,
+                "the mapping's rows have the unknown heading \"%.60s\": use those of "
+                "fedcat import --template",
+                problem->heading);
         else if (!reader->is_refused)
-            fc_error_set(reader->error, FC_E_FORMAT, "the mapping's rows: %s", text);
+            (void)fc_error_set(reader->error, FC_E_FORMAT, "the mapping's rows: %s", text);
         reader->is_refused = true;
     } else if (!problem->note) {
         fc_price_list_warn(reader->list, text);
@@ -362,7 +363,7 @@ static enum fc_err read_rows(struct reader *reader)
                              "another record has the same ID: make it of the SKU and the site");
     enum fc_err err = fc_row_table_write(table, &csv);
     if (err == FC_E_BOUND)
-        fc_error_set(reader->error, err, "the list has more rows than a sheet can hold");
+        (void)fc_error_set(reader->error, err, "the list has more rows than a sheet can hold");
     if (err == FC_OK && table->row_count > 0)
         err = fc_sheet_read(fc_buf_span(&csv), &options, &sink);
     fc_buf_finish(&csv);

@@ -109,7 +109,7 @@ static enum fc_err add_table(struct fc_span bytes, struct fc_buf *out, struct fc
     struct fc_json *json = fc_json_create();
     enum fc_err err = fc_workbook_read(bytes, &(struct fc_workbook_options){}, &book);
     if (err != FC_OK && err != FC_E_NOMEM)
-        fc_error_set(error, err, "%s", book.error.message);
+        (void)fc_error_set(error, err, "%s", book.error.message);
     else if (err == FC_OK && book.row_count > 0 &&
              book.rows[0].worksheet != book.rows[book.row_count - 1].worksheet)
         err = fc_error_set(error, FC_E_FORMAT,

@@ -52,8 +52,9 @@ static bool refuse(struct fc_member_section *section, enum fc_issuers_state stat
                    const char *reason)
 {
     section->state = state;
-    fc_error_set(&section->problem, FC_E_FORMAT, "the list of %s %s: %s", names[section->kind],
-                 state == FC_ISSUERS_MALFORMED ? "is malformed" : "is not available", reason);
+    (void)fc_error_set(&section->problem, FC_E_FORMAT, "the list of %s %s: %s",
+                       names[section->kind],
+                       state == FC_ISSUERS_MALFORMED ? "is malformed" : "is not available", reason);
     (void)fc_sheet_printable(section->problem.text);
     return false;
 }

@@ -82,9 +82,9 @@ enum fc_err fc_oidc_create(const struct fc_config_oidc *config, const struct fc_
     char *path = fc_home_resolve(home, file);
     enum fc_err err = path ? read_secret(path, &oidc->secret) : FC_E_NOMEM;
     if (err != FC_OK) {
-        fc_error_set(error, err, "client_secret_file: %s: %s", path ? path : file,
-                     err == FC_E_FORMAT ? "the file must contain the secret as UTF-8 text"
-                                        : fc_file_err_text(err));
+        (void)fc_error_set(error, err, "client_secret_file: %s: %s", path ? path : file,
+                           err == FC_E_FORMAT ? "the file must contain the secret as UTF-8 text"
+                                              : fc_file_err_text(err));
         fc_oidc_destroy(oidc);
         *out = nullptr;
     }

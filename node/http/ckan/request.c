@@ -224,7 +224,7 @@ bool fc_ckan_param_bool(struct fc_ckan_request *request, const char *name, bool 
 {
     const char *text = fc_ckan_param_text(request, name, 0);
     if (text && !fc_http_parse_bool(fc_span_str(text), out)) {
-        fc_ckan_refuse(request, FC_CKAN_VALIDATION, name, "Must be " FC_HTTP_BOOL_WORDS ".");
+        (void)fc_ckan_refuse(request, FC_CKAN_VALIDATION, name, "Must be " FC_HTTP_BOOL_WORDS ".");
         return false;
     }
     return true;
@@ -235,8 +235,8 @@ bool fc_ckan_param_uint(struct fc_ckan_request *request, const char *name, uint6
 {
     const char *text = fc_ckan_param_text(request, name, 0);
     if (text && !fc_span_uint(fc_span_str(text), max, out)) {
-        fc_ckan_refuse(request, FC_CKAN_VALIDATION, name,
-                       "Must be an integer from 0 to %" PRIu64 ".", max);
+        (void)fc_ckan_refuse(request, FC_CKAN_VALIDATION, name,
+                             "Must be an integer from 0 to %" PRIu64 ".", max);
         return false;
     }
     return true;

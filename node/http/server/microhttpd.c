@@ -778,7 +778,7 @@ enum fc_err fc_http_link_start(struct fc_http *http, int fd, struct fc_error *fa
             config->tls_certificate, config->tls_key);
     }
     if (err != FC_OK)
-        fc_error_set(fault, err, "cannot start the HTTP server");
+        (void)fc_error_set(fault, err, "cannot start the HTTP server");
     return err;
 }
 

@@ -102,7 +102,7 @@ static enum fc_err open_socket(struct fc_http *http, int *fd, struct fc_error *f
     }
     enum fc_err err = fc_http_listen(config, fd, &http->moved, fault);
     if (err == FC_E_LOCKED && has_port)
-        fc_error_set(fault, err, "changes to http.listen that keep the port need a restart");
+        (void)fc_error_set(fault, err, "changes to http.listen that keep the port need a restart");
     return err;
 }
 

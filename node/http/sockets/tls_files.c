@@ -20,7 +20,7 @@ static enum fc_err read_text(const char *path, char **out, struct fc_error *erro
         err = fc_buf_check(&text);
     }
     if (err != FC_OK) {
-        fc_error_set(error, err, "%s: %s", path, fc_file_err_text(err));
+        (void)fc_error_set(error, err, "%s: %s", path, fc_file_err_text(err));
         fc_buf_finish(&text);
         return err;
     }

@@ -51,9 +51,9 @@ enum fc_err fc_credential_read_secret(const char *what, const char *path, struct
     if (err == FC_OK && !trim_to_line(text))
         err = FC_E_FORMAT;
     if (err != FC_OK)
-        fc_error_set(error, err, "%s %s: %s", what, path,
-                     err == FC_E_FORMAT ? "it must contain a single line, saved as UTF-8"
-                                        : fc_file_err_text(err));
+        (void)fc_error_set(error, err, "%s %s: %s", what, path,
+                           err == FC_E_FORMAT ? "it must contain a single line, saved as UTF-8"
+                                              : fc_file_err_text(err));
     return err;
 }
 
@@ -114,7 +114,8 @@ static enum fc_err get_token(struct fc_crawl_credential *credential, struct fc_b
     enum fc_err err =
         fc_program_run(credential->supply.command, COMMAND_MS, CREDENTIAL_BYTES_MAX, token, &cause);
     if (err != FC_OK && err != FC_E_NOMEM)
-        fc_error_set(error, err, "the token command %s; try it as the node's user", cause.text);
+        (void)fc_error_set(error, err, "the token command %s; try it as the node's user",
+                           cause.text);
     return err;
 }
 

@@ -145,8 +145,8 @@ static enum fc_err attempt_download(struct fc_page_download *download,
     if (err == FC_E_BOUND && disk_limit < size_limit)
         err = report_disk_full(download, disk_limit, error);
     if (close_err != FC_OK)
-        fc_error_set(error, close_err, "cannot save the response in %s: %s", folder,
-                     fc_err_text(close_err));
+        (void)fc_error_set(error, close_err, "cannot save the response in %s: %s", folder,
+                           fc_err_text(close_err));
     return err == FC_OK ? close_err : err;
 }
 

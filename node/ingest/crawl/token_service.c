@@ -168,13 +168,13 @@ static enum fc_err explain_failure(unsigned status, const struct fc_json_value *
     const char *code = fc_json_get_text(response, "error");
     bool temporary = fc_fetch_status_is_temporary(status);
     enum fc_err err = temporary ? FC_E_IO : FC_E_DENIED;
-    fc_error_set(error, err, "the token service responded with status %u%s", status,
-                 hint_for_status(status));
+    (void)fc_error_set(error, err, "the token service responded with status %u%s", status,
+                       hint_for_status(status));
     /* A standard error code gives a better message, which replaces the general one. */
     for (size_t i = 0; code && !temporary && i < sizeof oauth_errors / sizeof oauth_errors[0]; i++)
         if (strcmp(code, oauth_errors[i].code) == 0)
-            fc_error_set(error, err, "the token service refused (%s): %s", oauth_errors[i].code,
-                         oauth_errors[i].remedy);
+            (void)fc_error_set(error, err, "the token service refused (%s): %s",
+                               oauth_errors[i].code, oauth_errors[i].remedy);
     return err;
 }
 

@@ -293,32 +293,34 @@ static void explain_missing(struct search *search, const struct fc_front_page *f
     struct fc_error *error = &search->discovery->error;
     char shown[FC_SOURCE_URL_BYTES_MAX + 1];
     if (status != 200)
-        fc_error_set(error, FC_E_MISSING,
-                     "no catalogue was found there (status %u): check the URL for typing errors",
-                     status);
+        (void)fc_error_set(
+            error, FC_E_MISSING,
+            "no catalogue was found there (status %u): check the URL for typing errors", status);
     else if (search->saw_plain_json)
-        fc_error_set(error, FC_E_MISSING,
-                     "no catalogue was found there, and no shipped mapping recognises its JSON. If "
-                     "it is a price list, write a mapping and name it with --map");
+        (void)fc_error_set(
+            error, FC_E_MISSING,
+            "no catalogue was found there, and no shipped mapping recognises its JSON. If "
+            "it is a price list, write a mapping and name it with --map");
     else if (front->redirected_away)
-        fc_error_set(
+        (void)fc_error_set(
             error, FC_E_MISSING,
             "no catalogue was found there: it redirects to %.200s. Check the URL for typing "
             "errors, or specify that one if you mean it",
             fc_source_display_url(page, shown));
     else if (search->wider_url[0])
-        fc_error_set(
+        (void)fc_error_set(
             error, FC_E_MISSING,
             "no catalogue was found for this page. It links to %.200s, which may cover the "
             "whole portal: specify that URL if you want all of it",
             search->wider_url);
     else if (search->refused_url[0])
-        fc_error_set(error, FC_E_MISSING,
-                     "no catalogue was found there, but the server refused access to %.200s: ask "
-                     "its operator, or specify the URL of the DCAT file itself",
-                     fc_source_display_url(search->refused_url, shown));
+        (void)fc_error_set(
+            error, FC_E_MISSING,
+            "no catalogue was found there, but the server refused access to %.200s: ask "
+            "its operator, or specify the URL of the DCAT file itself",
+            fc_source_display_url(search->refused_url, shown));
     else
-        fc_error_set(
+        (void)fc_error_set(
             error, FC_E_MISSING,
             "no catalogue was found there: specify the URL of the DCAT file itself (portals "
             "label it \"DCAT-AP\", \"RDF\" or \"catalog.ttl\") or of a connector%s. A price list "
@@ -386,9 +388,9 @@ static enum fc_err run_search(struct search *search)
     }
     if (err != FC_OK && !strstr(discovery->url, "://") &&
         strstr(discovery->error.text, "TLS handshake failed")) {
-        fc_error_set(&discovery->error, err,
-                     "%s. If the server has no HTTPS, put http:// before the address",
-                     discovery->error.text);
+        (void)fc_error_set(&discovery->error, err,
+                           "%s. If the server has no HTTPS, put http:// before the address",
+                           discovery->error.text);
     }
     return err;
 }

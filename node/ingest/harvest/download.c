@@ -113,7 +113,7 @@ static enum fc_err examine_page(void *ctx, const struct fc_fetch_head *head, str
     enum fc_err err = download->harvester->read(target, &response, error);
     /* If the page is a bot protection's challenge, report that instead of the parse error. */
     if (err == FC_E_FORMAT && fc_cause_bot_check(body))
-        fc_error_set(error, err, "%s", fc_cause_bot_check(body));
+        (void)fc_error_set(error, err, "%s", fc_cause_bot_check(body));
     if (err == FC_OK && download->harvester->find_next_pages)
         download->harvester->find_next_pages(target, &response, &next_pages);
     if (err == FC_OK)

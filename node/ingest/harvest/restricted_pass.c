@@ -254,9 +254,9 @@ void fc_restricted_pass_redact_error(const struct fc_restricted_pass *pass,
     if (!pass->crawl.download.first_page_read && err != FC_E_FORMAT)
         return;
     fc_report_note(reporter, "%s: %s", pass->source->name, error->text);
-    fc_error_set(error, err,
-                 "its restricted records cannot be read; fedcat source run %s shows why",
-                 pass->source->name);
+    (void)fc_error_set(error, err,
+                       "its restricted records cannot be read; fedcat source run %s shows why",
+                       pass->source->name);
 }
 
 bool fc_restricted_pass_describe_problem(const struct fc_restricted_pass *pass,
@@ -264,25 +264,28 @@ bool fc_restricted_pass_describe_problem(const struct fc_restricted_pass *pass,
 {
     const char *name = pass->source->name;
     if (pass->group_unusable)
-        fc_error_set(out, FC_OK,
-                     "its restricted records are withheld, because its group cannot be used; "
-                     "fedcat source run %s shows why",
-                     name);
+        (void)fc_error_set(out, FC_OK,
+                           "its restricted records are withheld, because its group cannot be used; "
+                           "fedcat source run %s shows why",
+                           name);
     else if (pass->crawl.coverage.partial)
-        fc_error_set(out, FC_OK,
-                     "some restricted records could not be read, so none were deleted; fedcat "
-                     "source run %s shows why",
-                     name);
+        (void)fc_error_set(
+            out, FC_OK,
+            "some restricted records could not be read, so none were deleted; fedcat "
+            "source run %s shows why",
+            name);
     else if (pass->deletion.too_many)
-        fc_error_set(out, FC_OK,
-                     "%zu restricted entries are no longer in the source, too many to delete "
-                     "automatically. To delete them, run: fedcat source run %s --max-delete 100%%",
-                     pass->deletion.kept.count, name);
+        (void)fc_error_set(
+            out, FC_OK,
+            "%zu restricted entries are no longer in the source, too many to delete "
+            "automatically. To delete them, run: fedcat source run %s --max-delete 100%%",
+            pass->deletion.kept.count, name);
     else if (pass->counts.failed + pass->bad_values > 0)
-        fc_error_set(out, FC_OK,
-                     "%" PRIu64 " restricted entries or values were skipped or repaired; fedcat "
-                     "source run %s names them",
-                     pass->counts.failed + pass->bad_values, name);
+        (void)fc_error_set(out, FC_OK,
+                           "%" PRIu64
+                           " restricted entries or values were skipped or repaired; fedcat "
+                           "source run %s names them",
+                           pass->counts.failed + pass->bad_values, name);
     else
         return false;
     return true;

@@ -58,7 +58,7 @@ static void download_context(const struct fc_source_contexts *contexts, const ch
     if (err == FC_OK) {
         err = extract_context(fc_buf_span(&body), &context);
         if (err == FC_E_FORMAT)
-            fc_error_set(&error, err, "the response is not a JSON-LD context");
+            (void)fc_error_set(&error, err, "the response is not a JSON-LD context");
     }
     if (err == FC_OK)
         err = fc_file_write(path, fc_buf_span(&context), 0600, false);

@@ -89,8 +89,8 @@ static enum fc_err find_private_entries(struct fc_harvest_work *work, enum fc_er
     if (err != FC_OK) {
         /* If the anonymous crawl succeeded, the harvest goes on with the public records. */
         fc_private_entries_finish(&work->held_back);
-        fc_error_set(refused ? &work->error : &work->private_crawl_error, err, "%s",
-                     error.text[0] ? error.text : fc_err_text(err));
+        (void)fc_error_set(refused ? &work->error : &work->private_crawl_error, err, "%s",
+                           error.text[0] ? error.text : fc_err_text(err));
         return refused ? err : FC_OK;
     }
 
@@ -223,7 +223,7 @@ enum fc_err fc_work_crawl(struct fc_harvest_work *work)
     work->retry_ms = work->download.crawl.retry_ms;
     /* FC_E_STALE means that the harvester cannot continue from the cached pages. */
     if (err == FC_E_STALE && fc_crawl_forget(&work->download.crawl) != FC_OK)
-        fc_error_set(&work->error, err, "cannot remove the cached pages from its folder");
+        (void)fc_error_set(&work->error, err, "cannot remove the cached pages from its folder");
     if (!filtered)
         return err;
     return find_private_entries(work, err);

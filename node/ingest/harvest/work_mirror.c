@@ -22,7 +22,7 @@ static void on_problem(void *ctx, const struct fc_sheet_problem *problem)
     char place[FC_SHEET_PLACE_BYTES];
     fc_register_format_record(problem, place);
     if (!problem->warning && problem->row <= 1)
-        fc_error_set(&work->error, FC_E_FORMAT, "the mapping's rows: %s", problem->message);
+        (void)fc_error_set(&work->error, FC_E_FORMAT, "the mapping's rows: %s", problem->message);
     else if (!problem->warning && work->report.faults.count < FC_WORK_ERRORS_REPORTED)
         (void)fc_faults_add(&work->report.faults, place, problem->message);
     else if (problem->warning && (!problem->note || strcmp(problem->code, "offer_edited") == 0))
@@ -92,8 +92,8 @@ static enum fc_err import_rows(struct fc_harvest_work *work, struct fc_register_
     work->publisher.audience = (struct fc_audience){.is_public = true};
     const enum fc_err err = fc_register_import(&import, result);
     if (err != FC_OK && !result->is_unreadable)
-        fc_error_set(&work->error, err, "the node rejected the changes: %s",
-                     fc_client_explain(work->publisher.client, err));
+        (void)fc_error_set(&work->error, err, "the node rejected the changes: %s",
+                           fc_client_explain(work->publisher.client, err));
     return err == FC_OK ? mirroring.err : err;
 }
 

@@ -338,9 +338,9 @@ enum fc_err fc_work_publish(struct fc_harvest_work *work)
 
     work->report.counts.deleted += work->withdrawn;
     if (err != FC_OK)
-        fc_error_set(&work->error, err, "%s%s",
-                     err == FC_E_CLOSED ? "" : "the node rejected the changes: ",
-                     fc_client_explain(work->publisher.client, err));
+        (void)fc_error_set(&work->error, err, "%s%s",
+                           err == FC_E_CLOSED ? "" : "the node rejected the changes: ",
+                           fc_client_explain(work->publisher.client, err));
     return err;
 }
 
@@ -380,9 +380,9 @@ enum fc_err fc_work_publish_restricted(struct fc_harvest_work *work)
     if (err != FC_OK) {
         fc_report_note(&work->options->reporter, "%s: %s", work->source->name,
                        fc_client_explain(work->publisher.client, err));
-        fc_error_set(&work->error, err, "its restricted records could not be published: %s",
-                     err == FC_E_CLOSED ? fc_client_explain(work->publisher.client, err)
-                                        : fc_err_text(err));
+        (void)fc_error_set(&work->error, err, "its restricted records could not be published: %s",
+                           err == FC_E_CLOSED ? fc_client_explain(work->publisher.client, err)
+                                              : fc_err_text(err));
     }
     return err;
 }

@@ -66,7 +66,7 @@ static void explain_unowned(struct fc_harvest_work *work)
 {
     const struct fc_source *source = work->source;
     bool has_participant = source->as[0] != 0;
-    fc_error_set(
+    (void)fc_error_set(
         &work->error, FC_OK,
         "%" PRIu64
         " imported %s of the feed may have left this source, but no source owns them. Once all "
@@ -85,10 +85,11 @@ static void explain_by_hand(struct fc_harvest_work *work)
         (void)snprintf(example, sizeof example, ", such as %.*s", (int)fc_utf8_fit(key, 160),
                        names->list[0]);
     }
-    fc_error_set(&work->error, FC_OK,
-                 "it skipped %zu of its records, because entries with their keys were "
-                 "published by hand%s. To replace those, run: fedcat source run %s --take-over",
-                 names->count + work->ownership.by_hand_private.count, example, work->source->name);
+    (void)fc_error_set(
+        &work->error, FC_OK,
+        "it skipped %zu of its records, because entries with their keys were "
+        "published by hand%s. To replace those, run: fedcat source run %s --take-over",
+        names->count + work->ownership.by_hand_private.count, example, work->source->name);
 }
 
 static void explain_unconfirmed_mirror(struct fc_harvest_work *work)
@@ -96,21 +97,21 @@ static void explain_unconfirmed_mirror(struct fc_harvest_work *work)
     static const char effect[] = "so no row was ended, and the copy does not count as checked";
     const struct fc_price_list *list = &work->download.list;
     if (work->source->counts.failed > 0)
-        fc_error_set(&work->error, FC_OK, "%" PRIu64 " of its records failed, %s",
-                     work->source->counts.failed, effect);
+        (void)fc_error_set(&work->error, FC_OK, "%" PRIu64 " of its records failed, %s",
+                           work->source->counts.failed, effect);
     else if (work->download.crawl.missing[0])
-        fc_error_set(&work->error, FC_OK, "a page is missing, %s: %s", effect,
-                     work->download.crawl.missing);
+        (void)fc_error_set(&work->error, FC_OK, "a page is missing, %s: %s", effect,
+                           work->download.crawl.missing);
     else if (!fc_price_list_is_complete(list))
-        fc_error_set(&work->error, FC_OK,
-                     "it announces %" PRIu64 " records but has %" PRIu64 ", %s", list->announced,
-                     list->records, effect);
+        (void)fc_error_set(&work->error, FC_OK,
+                           "it announces %" PRIu64 " records but has %" PRIu64 ", %s",
+                           list->announced, list->records, effect);
     else if (work->deletion.too_many)
-        fc_error_set(&work->error, FC_OK,
-                     "%" PRIu64 " %s absent, too many to end automatically, %s. If that is "
-                     "right, run: fedcat source run %s --max-delete %" PRIu64,
-                     list->kept_rows, list->kept_rows == 1 ? "row is" : "rows are", effect,
-                     work->source->name, list->kept_rows);
+        (void)fc_error_set(&work->error, FC_OK,
+                           "%" PRIu64 " %s absent, too many to end automatically, %s. If that is "
+                           "right, run: fedcat source run %s --max-delete %" PRIu64,
+                           list->kept_rows, list->kept_rows == 1 ? "row is" : "rows are", effect,
+                           work->source->name, list->kept_rows);
     else
         fc_error_clear(&work->error);
 }
@@ -125,7 +126,7 @@ static void explain_problem(struct fc_harvest_work *work)
     else if (work->restricted.group_unusable)
         (void)fc_restricted_pass_describe_problem(&work->restricted, &work->error);
     else if (work->nothing_public && (!work->restricted.crawled || work->old_keys.count > 0))
-        fc_error_set(
+        (void)fc_error_set(
             &work->error, FC_OK,
             "it lists no entries without the token or password, so nothing is published%s%s",
             work->restricted.crawled ? " to everyone" : "",
@@ -133,21 +134,22 @@ static void explain_problem(struct fc_harvest_work *work)
                 ? "; entries of earlier harvests stay until fedcat delete removes them"
                 : "");
     else if (work->publisher.review.held > 0)
-        fc_error_set(&work->error, FC_OK,
-                     "it held %" PRIu64 " of its offers, because their new prices are suspicious. "
-                     "If those are right, run: fedcat source run %s --force",
-                     work->publisher.review.held, work->source->name);
+        (void)fc_error_set(&work->error, FC_OK,
+                           "it held %" PRIu64
+                           " of its offers, because their new prices are suspicious. "
+                           "If those are right, run: fedcat source run %s --force",
+                           work->publisher.review.held, work->source->name);
     else if (work->download.crawl.missing[0])
-        fc_error_set(&work->error, FC_OK, "a page is missing, so nothing was deleted: %s",
-                     work->download.crawl.missing);
+        (void)fc_error_set(&work->error, FC_OK, "a page is missing, so nothing was deleted: %s",
+                           work->download.crawl.missing);
     else if (work->download.catalogue.pages.part)
-        fc_error_set(&work->error, FC_OK, "pages are missing, so nothing was deleted");
+        (void)fc_error_set(&work->error, FC_OK, "pages are missing, so nothing was deleted");
     else if (work->download.list.failed > 0)
-        fc_error_set(&work->error, FC_OK,
-                     "%" PRIu64 " of its records failed, so nothing was deleted",
-                     work->download.list.failed);
+        (void)fc_error_set(&work->error, FC_OK,
+                           "%" PRIu64 " of its records failed, so nothing was deleted",
+                           work->download.list.failed);
     else if (counts->kept > 0)
-        fc_error_set(
+        (void)fc_error_set(
             &work->error, FC_OK,
             "%" PRIu64
             " entries are no longer in the source, too many to delete automatically, so they were "
@@ -155,14 +157,14 @@ static void explain_problem(struct fc_harvest_work *work)
             counts->kept, work->source->name);
     else if (work->coverage.doubt[0] && !work->coverage.partial &&
              (counts->missing > 0 || work->download.catalogue.inventory.has_total))
-        fc_error_set(&work->error, FC_OK, "the harvest may have skipped records: %s",
-                     work->coverage.doubt);
+        (void)fc_error_set(&work->error, FC_OK, "the harvest may have skipped records: %s",
+                           work->coverage.doubt);
     else if (work->unowned > 0)
         explain_unowned(work);
     else if (work->ownership.by_hand_public.count + work->ownership.by_hand_private.count > 0)
         explain_by_hand(work);
     else if (work->private_crawl_error.text[0])
-        fc_error_set(
+        (void)fc_error_set(
             &work->error, FC_OK,
             "its public entries are published, but it is unknown which entries are held back: %s",
             work->private_crawl_error.text);
@@ -186,9 +188,9 @@ static void set_result(struct fc_harvest_work *work, enum fc_err err)
     } else {
         source->outcome = FC_SOURCE_FAILED;
         if (!work->error.text[0])
-            fc_error_set(&work->error, err, "%s",
-                         err == FC_E_CLOSED ? "the node stopped during the harvest"
-                                            : fc_err_text(err));
+            (void)fc_error_set(&work->error, err, "%s",
+                               err == FC_E_CLOSED ? "the node stopped during the harvest"
+                                                  : fc_err_text(err));
     }
 
     source->failures = err == FC_OK ? 0 : source->failures + 1;

@@ -141,7 +141,7 @@ static enum fc_err add_dcat(struct fc_catalogue *catalogue, const struct fc_sour
     enum fc_err err = fc_catalogue_add(catalogue, page->url, FC_RDF_XML, page->body,
                                        page->final_url, &parse_error);
     if (err != FC_OK)
-        fc_error_set(error, err, "line %u: %s", parse_error.line, parse_error.text);
+        (void)fc_error_set(error, err, "line %u: %s", parse_error.line, parse_error.text);
     return err;
 }
 

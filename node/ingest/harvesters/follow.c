@@ -133,7 +133,7 @@ static enum fc_err download_document(struct fc_follow *follow, const struct fc_c
     unsigned status = 0;
     enum fc_err err = fc_fetch_get(follow->documents, pointer->iri, content, &status, why);
     if (err == FC_E_DENIED) {
-        fc_error_set(
+        (void)fc_error_set(
             why, err,
             "its URL points to this machine or a private network, which requires --any-address");
         fc_follow_position_note_skipped(&follow->position, FC_FOLLOW_ANY_ADDRESS);

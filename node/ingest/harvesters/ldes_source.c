@@ -42,9 +42,9 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     enum fc_err err =
         fc_catalogue_add(catalogue, page->url, syntax, page->body, page->final_url, &parse_error);
     if (err != FC_OK && parse_error.line)
-        fc_error_set(error, err, "line %u: %s", parse_error.line, parse_error.text);
+        (void)fc_error_set(error, err, "line %u: %s", parse_error.line, parse_error.text);
     else if (err != FC_OK && parse_error.text[0])
-        fc_error_set(error, err, "%s", parse_error.text);
+        (void)fc_error_set(error, err, "%s", parse_error.text);
     return err;
 }
 

@@ -112,7 +112,7 @@ static enum fc_err read_seeds(const struct fc_json_value *seeds, struct fc_bootf
         err = text ? fc_bootfile_add_seed(out, text) : FC_E_FORMAT;
     }
     if (err != FC_OK) {
-        fc_error_set(
+        (void)fc_error_set(
             fault, err,
             "\"seeds\" must be a list of at most %d DNS seeds, such as [\"dns:seed.example\"]",
             FC_BOOTFILE_SEEDS_MAX);
@@ -133,7 +133,7 @@ static enum fc_err take_charter_hex(const char *hex, struct fc_bootfile *out,
     if (err == FC_OK) {
         err = take_charter(fc_buf_span(&bytes), out, true, fault);
     } else {
-        fc_error_set(fault, err, "the charter is not a hexadecimal string");
+        (void)fc_error_set(fault, err, "the charter is not a hexadecimal string");
     }
     fc_buf_finish(&bytes);
     return err;
@@ -208,7 +208,7 @@ enum fc_err fc_bootfile_parse(struct fc_span bytes, struct fc_bootfile *out, str
         if (err == FC_OK) {
             err = take_json(top, out, fault);
         } else {
-            fc_error_set(fault, err, "line %u: %s", where.line, where.text);
+            (void)fc_error_set(fault, err, "line %u: %s", where.line, where.text);
         }
         fc_json_free(top);
     }

@@ -275,7 +275,7 @@ __attribute__((format(printf, 3, 4))) static enum fc_err fail(struct reader *rea
     va_list arguments;
     struct fc_error problem;
     va_start(arguments, format);
-    fc_error_vset(&problem, FC_E_FORMAT, format, arguments);
+    (void)fc_error_vset(&problem, FC_E_FORMAT, format, arguments);
     va_end(arguments);
     return fc_error_set(reader->error, FC_E_FORMAT, "line %zu: %s", line, problem.text);
 }

@@ -27,7 +27,7 @@ __attribute__((format(printf, 3, 4))) static void fail(struct reader *reader,
     if (reader->err != FC_OK)
         return;
     va_start(arguments, format);
-    fc_error_vset(&problem, FC_E_FORMAT, format, arguments);
+    (void)fc_error_vset(&problem, FC_E_FORMAT, format, arguments);
     va_end(arguments);
     reader->err = fc_error_set(reader->error, FC_E_FORMAT, "line %u: %s", node->line, problem.text);
 }

@@ -30,7 +30,7 @@ __attribute__((format(printf, 4, 5))) static enum fc_err fail(struct fc_thesauru
 {
     va_list arguments;
     va_start(arguments, format);
-    fc_error_vset(&files->error, err, format, arguments);
+    (void)fc_error_vset(&files->error, err, format, arguments);
     va_end(arguments);
     return fc_error_set(&files->error, err, "thesauri: %s: %s", path, files->error.text);
 }
@@ -117,7 +117,7 @@ static enum fc_err add_path(struct fc_thesaurus_files *files, const char *path)
 static enum fc_err ensure_error_message(struct fc_thesaurus_files *files, enum fc_err err)
 {
     if (err != FC_OK && !files->error.text[0])
-        fc_error_set(&files->error, err, "thesauri: %s", fc_err_text(err));
+        (void)fc_error_set(&files->error, err, "thesauri: %s", fc_err_text(err));
     return err;
 }
 

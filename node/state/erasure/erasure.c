@@ -77,7 +77,7 @@ void fc_erasure_print(const struct fc_home *home, uint64_t now_ms)
 {
     struct fc_erasure erasure;
     char date[FC_DATE_TEXT_BYTES];
-    fc_erasure_read(home, &erasure);
+    (void)fc_erasure_read(home, &erasure);
     bool overdue = fc_erasure_is_overdue(&erasure, fc_erasure_within_ms(home), now_ms);
     printf("erasure     %s", overdue ? "OVERDUE (run fedcat repair); " : "");
     if (erasure.last_pass_ms)
@@ -95,7 +95,7 @@ void fc_erasure_json(struct fc_json *json, const struct fc_home *home, uint64_t 
 {
     struct fc_erasure erasure;
     uint64_t within_ms = fc_erasure_within_ms(home);
-    fc_erasure_read(home, &erasure);
+    (void)fc_erasure_read(home, &erasure);
     fc_json_object(json, "erasure");
     if (erasure.last_pass_ms)
         fc_json_time(json, "last_pass", erasure.last_pass_ms);
@@ -110,7 +110,7 @@ void fc_erasure_json(struct fc_json *json, const struct fc_home *home, uint64_t 
 void fc_erasure_metrics(const struct fc_home *home, uint64_t now_ms, struct fc_buf *out)
 {
     struct fc_erasure erasure;
-    fc_erasure_read(home, &erasure);
+    (void)fc_erasure_read(home, &erasure);
     fc_metric(out, "fedcat_erasure_last_success_timestamp_seconds", "gauge",
               "When the last complete erasure pass began; 0 if never.",
               erasure.last_pass_ms / 1000);

@@ -31,14 +31,14 @@ static void explain_failure(const struct fc_sign_command *command, struct fc_spa
                             struct fc_error *error)
 {
     if (!strstr(command->line, FC_PROGRAM_OUTPUT) && fc_span_contains(output, "PIN"))
-        fc_error_set(error, FC_E_IO,
-                     "%s, and seems to ask for a PIN on standard output. Give it files for its "
-                     "input and output, such as -i '" FC_PROGRAM_INPUT "' -o '" FC_PROGRAM_OUTPUT
-                     "'",
-                     error->text);
+        (void)fc_error_set(
+            error, FC_E_IO,
+            "%s, and seems to ask for a PIN on standard output. Give it files for its "
+            "input and output, such as -i '" FC_PROGRAM_INPUT "' -o '" FC_PROGRAM_OUTPUT "'",
+            error->text);
     else
-        fc_error_set(error, FC_E_IO, "%s; check the PIN, and that the token is connected",
-                     error->text);
+        (void)fc_error_set(error, FC_E_IO, "%s; check the PIN, and that the token is connected",
+                           error->text);
 }
 
 enum fc_err fc_sign_command_run(const struct fc_sign_command *command, const struct fc_key *key,
@@ -54,9 +54,9 @@ enum fc_err fc_sign_command_run(const struct fc_sign_command *command, const str
     else if (err == FC_E_IO)
         explain_failure(command, fc_buf_span(&output), error);
     else if (err == FC_E_MISSING)
-        fc_error_set(error, err, "%s (%.200s)", error->text, command->line);
+        (void)fc_error_set(error, err, "%s (%.200s)", error->text, command->line);
     else if (err == FC_E_NOMEM)
-        fc_error_set(error, err, "cannot be started: %s", fc_err_text(err));
+        (void)fc_error_set(error, err, "cannot be started: %s", fc_err_text(err));
     fc_buf_finish(&output);
     return err;
 }

@@ -82,7 +82,7 @@ uint32_t fc_pending_summary_failing(const struct fc_pending_summary *summary)
 void fc_pending_summary_metrics(const struct fc_home *home, struct fc_buf *out)
 {
     struct fc_pending_summary summary;
-    fc_pending_summary_read(home, &summary);
+    (void)fc_pending_summary_read(home, &summary);
     fc_metric(
         out, "fedcat_pending_decisions", "gauge",
         "Applications, renewals and partly signed records that wait for governors on this node.",

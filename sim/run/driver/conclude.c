@@ -253,7 +253,7 @@ enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_results_cost *st
     fc_summary_init(summary);
     enum fc_err err = fc_results_finish(run->results, fc_run_now_us(run), &cost, summary);
     if (err == FC_E_IO || err == FC_E_FULL)
-        fc_error_set(run->error, err, "%s: %s", run->config.events_path, strerror(errno));
+        (void)fc_error_set(run->error, err, "%s: %s", run->config.events_path, strerror(errno));
     if (err != FC_OK)
         return err;
 

@@ -20,7 +20,7 @@ static enum fc_err write_topology(const struct fc_run *run, const char *name)
         return FC_E_NOMEM;
     enum fc_err err = fc_topology_save(&run->topology, path, FC_TOPOLOGY_GRAPHML, &fault);
     if (err != FC_OK && fault.text[0] != 0)
-        fc_error_set(run->error, err, "%s", fault.text);
+        (void)fc_error_set(run->error, err, "%s", fault.text);
     free(path);
     return err;
 }
@@ -147,8 +147,8 @@ enum fc_err fc_run_write(struct fc_run *run, const struct fc_summary *summary)
     if (err == FC_OK)
         err = fc_results_write(run->results, summary, fc_buf_span(&yaml), dir);
     if (err != FC_OK && run->error->text[0] == 0)
-        fc_error_set(run->error, err, "%s: %s", dir,
-                     err == FC_E_IO ? strerror(errno) : fc_err_text(err));
+        (void)fc_error_set(run->error, err, "%s: %s", dir,
+                           err == FC_E_IO ? strerror(errno) : fc_err_text(err));
     fc_scenario_finish(&kept);
     fc_buf_finish(&yaml);
     return err;

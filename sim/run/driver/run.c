@@ -238,7 +238,7 @@ static enum fc_err make_topology(struct fc_run *run)
                                            scenario->seed, &run->topology, &fault)
                           : fc_topology_generate(&spec, scenario->seed, &run->topology, &fault);
     if (err != FC_OK)
-        fc_error_set(run->error, err, "%s", fault.text[0] ? fault.text : fc_err_text(err));
+        (void)fc_error_set(run->error, err, "%s", fault.text[0] ? fault.text : fc_err_text(err));
     warn_of_notes(run);
     if (err == FC_OK && !scenario->topology_file)
         fc_names_number_sites(&run->topology);
@@ -307,9 +307,9 @@ static enum fc_err make_results(struct fc_run *run)
         config.seeded = scenario->federation.nodes;
     enum fc_err err = fc_results_create(&config, &run->results);
     if (err != FC_OK)
-        fc_error_set(run->error, err, "%s: %s",
-                     run->config.events_path ? run->config.events_path : "results",
-                     err == FC_E_IO ? strerror(errno) : fc_err_text(err));
+        (void)fc_error_set(run->error, err, "%s: %s",
+                           run->config.events_path ? run->config.events_path : "results",
+                           err == FC_E_IO ? strerror(errno) : fc_err_text(err));
     else if (fc_results_wants_events(run->results))
         run->events = run->results;
     return err;
@@ -584,7 +584,7 @@ enum fc_err fc_run(const struct fc_run_config *config, struct fc_summary *summar
         err = fc_run_conclude(&run, &start, summary);
     }
     if (err != FC_OK && error->text[0] == 0)
-        fc_error_set(error, err, "%s", fc_err_text(err));
+        (void)fc_error_set(error, err, "%s", fc_err_text(err));
     finish(&run);
     return err;
 }

@@ -50,7 +50,7 @@ static void load_rules(struct fc_replica *replica, struct load_result *result)
     if (result->err == FC_OK)
         result->err = fc_ruleset_create(fc_buf_span(&data), &result->rules, &result->error);
     else
-        fc_error_set(&result->error, result->err, "%s", fc_err_text(result->err));
+        (void)fc_error_set(&result->error, result->err, "%s", fc_err_text(result->err));
     fc_buf_finish(&data);
 }
 

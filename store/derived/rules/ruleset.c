@@ -285,7 +285,7 @@ enum fc_err fc_ruleset_create(struct fc_span data, struct fc_ruleset **out, stru
     if (err == FC_OK)
         err = check_and_compile(&loader);
     if (err == FC_E_NOMEM || (err != FC_OK && !error->text[0]))
-        fc_error_set(error, err, "%s", fc_err_text(err));
+        (void)fc_error_set(error, err, "%s", fc_err_text(err));
     if (err != FC_OK)
         fc_ruleset_release(loader.rules);
     *out = err == FC_OK ? loader.rules : nullptr;

@@ -33,7 +33,7 @@ enum fc_err fc_ruleset_file_fail(const struct fc_ruleset_file *file, struct fc_e
 {
     va_list arguments;
     va_start(arguments, format);
-    fc_error_vset(error, FC_E_FORMAT, format, arguments);
+    (void)fc_error_vset(error, FC_E_FORMAT, format, arguments);
     va_end(arguments);
     return fc_error_set(error, FC_E_FORMAT, "%.*s: %s", (int)file->name.len,
                         (const char *)file->name.data, error->text);

@@ -228,7 +228,7 @@ enum fc_err fc_statements_read(struct fc_span document, const struct fc_statemen
     if (err == FC_OK) {
         err = build_statements(&reading, options ? options->contexts : nullptr);
         if (err == FC_E_BOUND)
-            fc_error_set(error, err, "the document expands to too much data: split it");
+            (void)fc_error_set(error, err, "the document expands to too much data: split it");
     }
     if (err == FC_OK)
         err = identify(&reading);

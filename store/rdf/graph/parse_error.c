@@ -12,7 +12,7 @@ void fc_rdf_say(struct fc_error *error, unsigned line, unsigned column, const ch
     if (error->text[0])
         return;
     va_start(args, format);
-    fc_error_vset(error, FC_E_FORMAT, format, args);
+    (void)fc_error_vset(error, FC_E_FORMAT, format, args);
     va_end(args);
     size_t len = strlen(error->text);
     while (len > 0 && strchr(" \r\n", error->text[len - 1]))

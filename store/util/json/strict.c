@@ -15,10 +15,10 @@ static void say(const json_error_t *error, struct fc_error *fault)
     fault->line = error->line > 0 ? (unsigned)error->line : 0;
     fault->column = error->column > 0 ? (unsigned)error->column : 0;
     if (code == json_error_invalid_utf8) {
-        fc_error_set(fault, FC_E_JSON,
-                     "not UTF-8 (byte %.4s): save it as UTF-8, or convert it, as with iconv -f "
-                     "WINDOWS-1252 -t UTF-8",
-                     byte ? byte : "?");
+        (void)fc_error_set(fault, FC_E_JSON,
+                           "not UTF-8 (byte %.4s): save it as UTF-8, or convert it, as with iconv -f "
+                           "WINDOWS-1252 -t UTF-8",
+                           byte ? byte : "?");
         return;
     }
     if (code == json_error_null_character || code == json_error_null_byte_in_key)
@@ -26,7 +26,7 @@ static void say(const json_error_t *error, struct fc_error *fault)
     else if (strcmp(text, "string or '}' expected near '}'") == 0 ||
              strcmp(text, "unexpected token near ']'") == 0)
         text = "trailing comma before this bracket";
-    fc_error_set(fault, FC_E_JSON, "%s", text);
+    (void)fc_error_set(fault, FC_E_JSON, "%s", text);
 }
 
 /* Once more with a 1 and blanks in the place of large numbers, so that all else stays where it is.

@@ -37,9 +37,9 @@ static void describe_error(const struct fc_json_parser *parser, struct fc_span t
     const bool too_deep = parser->err == FC_E_BOUND && !parser->arena->over_limit;
     if (parser->err == FC_E_JSON || too_deep) {
         fc_json_view_place(text, parser->at, &error->line, &error->column);
-        fc_error_set(error, parser->err, "%s",
-                     parser->err == FC_E_JSON ? "the JSON syntax is not valid here"
-                                              : "nested too deeply: the limit is 128 levels");
+        (void)fc_error_set(error, parser->err, "%s",
+                           parser->err == FC_E_JSON ? "the JSON syntax is not valid here"
+                                                    : "nested too deeply: the limit is 128 levels");
     }
 }
 

@@ -137,7 +137,7 @@ enum fc_err fc_json_view_load(struct fc_arena *arena, struct fc_span text, bool 
     if (strict_err != FC_OK)
         err = strict_err;
     else if (err == FC_E_JSON)
-        fc_error_set(error, err, "not JSON, or neither an object nor an array");
+        (void)fc_error_set(error, err, "not JSON, or neither an object nor an array");
     if (err != FC_OK)
         *value = nullptr;
     return err;

@@ -197,7 +197,7 @@ static void note_damage(void *ctx, const struct fc_damage *damage)
     const struct verification *verification = ctx;
     if (!verification->first->text[0] &&
         (verification->checks_index || strcmp(damage->text, FC_DAMAGE_INDEX) != 0))
-        fc_error_set(verification->first, FC_E_CORRUPT, "%s", damage->text);
+        (void)fc_error_set(verification->first, FC_E_CORRUPT, "%s", damage->text);
 }
 
 enum fc_err fc_backup_verify(struct fc_replica *replica, bool checks_index, struct fc_error *error)

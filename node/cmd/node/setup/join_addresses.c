@@ -63,11 +63,12 @@ static enum fc_exit read_file(struct fc_cli *cli, const char *path, struct fc_bo
     if (err == FC_OK)
         err = fc_bootfile_parse(fc_buf_span(&bytes), out, &error);
     else if (err == FC_E_MISSING && looks_like_host(path))
-        fc_error_set(
+        (void)fc_error_set(
             &error, err,
             "no such file; for a member's page, put http:// or https:// before the address");
     else if (err == FC_E_MISSING && fc_seed_address_parse(path, &name))
-        fc_error_set(&error, err, "no such file; a URL starts with https://, a seed with dns:");
+        (void)fc_error_set(&error, err,
+                           "no such file; a URL starts with https://, a seed with dns:");
     fc_buf_finish(&bytes);
     if (!error.text[0])
         return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);

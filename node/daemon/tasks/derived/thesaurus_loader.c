@@ -49,7 +49,7 @@ enum fc_err fc_thesaurus_loader_apply(struct fc_thesaurus_loader *loader, struct
 {
     fc_call_wait(&loader->loading);
     if (loader->err != FC_OK) {
-        fc_error_set(error, loader->err, "%s", loader->next.error.text);
+        (void)fc_error_set(error, loader->err, "%s", loader->next.error.text);
         fc_thesaurus_files_finish(&loader->next);
     } else if (has_changed(loader)) {
         swap(loader);

@@ -80,8 +80,9 @@ static void inspect_checkpoint(void *ctx, const struct fc_held *held)
 
     char date[FC_DATE_TEXT_BYTES];
     struct fc_error detail; /* only a text buffer */
-    fc_error_set(&detail, FC_OK, "another machine signed a checkpoint with this node's key at %s",
-                 fc_date_text(time_ms, date));
+    (void)fc_error_set(&detail, FC_OK,
+                       "another machine signed a checkpoint with this node's key at %s",
+                       fc_date_text(time_ms, date));
     if (now_us >= gate->cloned_until_us)
         fc_log_say(inspection->watch->log, FC_LOG_WARNING, "%s", detail.text);
     fc_board_post_event(inspection->watch->log->board, FC_CONDITION_NODE_CLONED, "checkpoint",

@@ -19,7 +19,7 @@ static void schedule_retry(struct fc_erasure_schedule *schedule, const char *pro
                            uint64_t within_ms, uint64_t now_us)
 {
     struct fc_erasure erasure;
-    fc_erasure_read(schedule->home, &erasure);
+    (void)fc_erasure_read(schedule->home, &erasure);
     bool overdue = fc_erasure_is_overdue(&erasure, within_ms, fc_clock_wall_ms());
     bool explained = erasure.attempt_ms >= schedule->started_ms && erasure.problem[0];
     uint64_t backoff_ms = schedule->backoff_ms ? 2 * schedule->backoff_ms : RETRY_FIRST_MS;
@@ -64,7 +64,7 @@ static void announce_set_aside(const struct fc_erasure_schedule *schedule)
 static bool is_due(const struct fc_erasure_schedule *schedule, uint64_t within_ms)
 {
     struct fc_erasure erasure;
-    fc_erasure_read(schedule->home, &erasure);
+    (void)fc_erasure_read(schedule->home, &erasure);
     uint64_t now_ms = fc_clock_wall_ms();
     if (erasure.since_ms > 0)
         return fc_erasure_is_due(&erasure, within_ms, now_ms);

@@ -174,16 +174,16 @@ static void post_damage(const struct fc_store_watch *watch, uint64_t now_us)
     if (documents > 0) {
         const struct fc_entry_id first = fc_damaged_documents_at(replica, 0);
         const struct fc_span name = fc_record_name(fc_replica_ledger(replica), &first.participant);
-        fc_error_set(&detail, FC_OK, "damaged documents: %zu, such as entry %.12s of feed %.8s%s",
-                     documents, fc_hex_of(&first.key_hash), fc_hex_of(&first.participant),
-                     fc_name_suffix(name).text);
+        (void)fc_error_set(
+            &detail, FC_OK, "damaged documents: %zu, such as entry %.12s of feed %.8s%s", documents,
+            fc_hex_of(&first.key_hash), fc_hex_of(&first.participant), fc_name_suffix(name).text);
     } else if (watch->refetched_feeds > 0) {
-        fc_error_set(&detail, FC_OK, "feeds that wait for a peer's copy: %zu",
-                     watch->refetched_feeds);
+        (void)fc_error_set(&detail, FC_OK, "feeds that wait for a peer's copy: %zu",
+                           watch->refetched_feeds);
     } else {
         const bool needs_operator = watch->known.has_other || !may_repair(watch, now_us);
-        fc_error_set(&detail, FC_OK, "%s%s", watch->known.text,
-                     needs_operator ? "; the node will not repair that by itself" : "");
+        (void)fc_error_set(&detail, FC_OK, "%s%s", watch->known.text,
+                           needs_operator ? "; the node will not repair that by itself" : "");
     }
     fc_board_post(watch->setup.log->board, FC_CONDITION_STORE_DAMAGED, "", detail.text);
 }

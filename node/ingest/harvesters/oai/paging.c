@@ -349,8 +349,8 @@ enum fc_err fc_oai_plan(const struct fc_source_page *page, struct fc_oai_plan *s
     step->response.record = step->request.fallback_formats[0] ? add_to_sample : nullptr;
     enum fc_err err = fc_oai_response_read(page->body, &step->response, &diagnostics, &parse_error);
     if (err == FC_E_FORMAT) {
-        fc_error_set(error, err, "not a valid OAI-PMH response: line %u: %s", parse_error.line,
-                     parse_error.text);
+        (void)fc_error_set(error, err, "not a valid OAI-PMH response: line %u: %s",
+                           parse_error.line, parse_error.text);
     }
     if (err == FC_OK)
         err = plan_next_request(&planner);

@@ -207,7 +207,7 @@ static void a_fork_and_its_healing(void **state)
     for (uint32_t i = 0; i < 3; i++)
         assert_true(is_contested(&story, i, PARIS));
     assert_int_equal(fc_world_publish(story.world, PARIS, PARIS, &mine, 1), FC_E_CONTESTED);
-    fc_world_recover(story.world, PARIS, PARIS);
+    (void)fc_world_recover(story.world, PARIS, PARIS);
     fc_world_run(story.world, SECOND_US);
     put(&story, PARIS, "urn:offer:1", "{\"name\":\"This one it is\"}");
     converge(&story);

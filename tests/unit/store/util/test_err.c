@@ -26,7 +26,7 @@ static void a_text_can_quote_the_previous_one(void **state)
 {
     (void)state;
     struct fc_error error = {.text = "not found"};
-    fc_error_set(&error, FC_E_MISSING, "logo.png: %s; check the path", error.text);
+    (void)fc_error_set(&error, FC_E_MISSING, "logo.png: %s; check the path", error.text);
     assert_string_equal(error.text, "logo.png: not found; check the path");
 }
 
@@ -35,11 +35,11 @@ static void long_texts_are_cut_between_characters(void **state)
     (void)state;
     struct fc_error error;
     char field[4];
-    fc_error_set(&error, FC_E_ARG, "%*sä!", FC_ERROR_TEXT_BYTES - 3, "");
+    (void)fc_error_set(&error, FC_E_ARG, "%*sä!", FC_ERROR_TEXT_BYTES - 3, "");
     assert_string_equal(error.text + FC_ERROR_TEXT_BYTES - 3, "ä");
-    fc_error_set(&error, FC_E_ARG, "%*sä!", FC_ERROR_TEXT_BYTES - 2, "");
+    (void)fc_error_set(&error, FC_E_ARG, "%*sä!", FC_ERROR_TEXT_BYTES - 2, "");
     assert_int_equal(strlen(error.text), FC_ERROR_TEXT_BYTES - 2);
-    fc_error_set(&error, FC_E_ARG, "äö");
+    (void)fc_error_set(&error, FC_E_ARG, "äö");
     fc_error_copy_text(&error, field, sizeof field);
     assert_string_equal(field, "ä");
 }
