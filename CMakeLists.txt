@@ -1,9 +1,12 @@
-# fedcat targets GCC 16 and CMake 4.4. It accepts older ones only because its packages for Debian 12
-# and 13 are built with those releases' own tools.
-cmake_minimum_required(VERSION 3.25...4.4)
+cmake_minimum_required(VERSION 4.4)
 project(fedcat VERSION 0.7.0 LANGUAGES C
         DESCRIPTION "A peer of a federated catalogue without an operator in the middle")
 
+if(NOT (CMAKE_C_COMPILER_ID STREQUAL GNU AND CMAKE_C_COMPILER_VERSION VERSION_GREATER_EQUAL 16) AND
+   NOT (CMAKE_C_COMPILER_ID STREQUAL Clang AND CMAKE_C_COMPILER_VERSION VERSION_GREATER_EQUAL 22))
+    message(FATAL_ERROR "fedcat needs GCC 16 or Clang 22, but ${CMAKE_C_COMPILER} is "
+                        "${CMAKE_C_COMPILER_ID} ${CMAKE_C_COMPILER_VERSION}")
+endif()
 set(CMAKE_C_STANDARD 23)
 set(CMAKE_C_STANDARD_REQUIRED ON)
 set(CMAKE_C_EXTENSIONS OFF)
@@ -38,6 +41,7 @@ pkg_check_modules(JANSSON REQUIRED IMPORTED_TARGET jansson>=2.14)
 pkg_check_modules(CRYPTO REQUIRED IMPORTED_TARGET libcrypto>=3.0)
 pkg_check_modules(EXPAT REQUIRED IMPORTED_TARGET expat>=2.4)
 pkg_check_modules(UTF8PROC REQUIRED IMPORTED_TARGET libutf8proc)
+pkg_check_modules(UCHARDET REQUIRED IMPORTED_TARGET uchardet)
 pkg_check_modules(ICU REQUIRED IMPORTED_TARGET icu-i18n icu-uc)
 find_package(roaring REQUIRED)
 find_library(STEMMER stemmer REQUIRED)
@@ -94,12 +98,8 @@ target_compile_options(fc_options INTERFACE
     -Wundef -Wvla -Wcast-qual -Wformat=2 -Wswitch-enum -Wno-missing-field-initializers
     -fno-common -fstack-protector-strong
     $<$<BOOL:${FEDCAT_WERROR}>:-Werror>
-    # GCC 12 keeps an array's element in a register across a call that changes it (test_kv_mem).
-    $<$<C_COMPILER_ID:GNU>:-fno-ipa-modref>)
-if(CMAKE_C_COMPILER_ID STREQUAL GNU AND CMAKE_C_COMPILER_VERSION VERSION_GREATER_EQUAL 15)
     # Otherwise "= {0}" clears only the first member of a union (test_initialisers).
-    target_compile_options(fc_options INTERFACE -fzero-init-padding-bits=unions)
-endif()
+    $<$<C_COMPILER_ID:GNU>:-fzero-init-padding-bits=unions>)
 if(FEDCAT_SANITIZE)
     target_compile_options(fc_options INTERFACE -fsanitize=address,undefined
                            -fno-sanitize-recover=all -fno-omit-frame-pointer -gline-tables-only)

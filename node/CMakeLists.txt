@@ -27,16 +27,7 @@ fc_compile_tables(formats/sentence/lexicon.c sentence_words number_words common_
 fc_compile_tables(formats/table/number_format.c locale_currencies)
 fc_compile_tables(formats/table/formula.c total_labels)
 fc_compile_tables(formats/register/words.c register_words)
-# The mappings of price lists, as text within the program.
-file(GLOB_RECURSE mappings CONFIGURE_DEPENDS formats/lists/*.jq)
-set(lists_out ${CMAKE_CURRENT_BINARY_DIR}/lists)
-add_custom_command(
-    OUTPUT ${lists_out}/prelude.inc ${lists_out}/mappings.inc
-    COMMAND ${CMAKE_COMMAND} -D OUT=${lists_out} -P ${CMAKE_CURRENT_SOURCE_DIR}/formats/lists/embed.cmake
-    DEPENDS ${mappings} formats/lists/embed.cmake
-    VERBATIM)
-set_source_files_properties(formats/lists/jq.c formats/lists/mappings.c PROPERTIES
-    INCLUDE_DIRECTORIES ${lists_out} OBJECT_DEPENDS "${lists_out}/prelude.inc;${lists_out}/mappings.inc")
+fc_embed_texts(formats/lists/mappings.c formats/lists/mappings/*.jq)
 # The page, as files within the program.
 file(GLOB_RECURSE web CONFIGURE_DEPENDS web/*)
 set(europe ${PROJECT_SOURCE_DIR}/sim/assets/europe.json)

@@ -1,7 +1,7 @@
 # Lists the files of the page for node/http/i18n/files.c, and writes the page itself with the version of them all
 # in its links: a file of one version is never asked for by a page of another.
 #   cmake -D WEB=... -D EUROPE=... -D TABLES=... -D OUT=... -P web_assets.cmake
-cmake_minimum_required(VERSION 3.25...4.4)
+cmake_minimum_required(VERSION 4.4)
 set(types_html "text/html; charset=utf-8")
 set(types_css "text/css; charset=utf-8")
 set(types_js "text/javascript; charset=utf-8")
@@ -13,7 +13,6 @@ set(types_txt "text/plain; charset=utf-8")
 file(GLOB_RECURSE files RELATIVE ${WEB} ${WEB}/*.css ${WEB}/*.js ${WEB}/*.json ${WEB}/*.svg ${WEB}/*.png)
 list(REMOVE_ITEM files package.json)
 list(SORT files)
-set(number 0)
 set(listed "")
 set(hashes "")
 macro(add name path)
@@ -21,8 +20,9 @@ macro(add name path)
     string(SUBSTRING ${extension} 1 -1 extension)
     file(SHA256 ${path} hash)
     string(APPEND hashes "${name} ${hash}\n")
-    string(APPEND listed "FC_WEB(${number}, \"${name}\", \"${path}\", \"${types_${extension}}\")\n")
-    math(EXPR number "${number} + 1")
+    file(SIZE ${path} size)
+    string(APPEND listed "{\"${name}\", \"${types_${extension}}\",\n"
+                         " {(const uint8_t[]){\n#embed \"${path}\"\n}, ${size}}},\n")
 endmacro()
 foreach(file ${files})
     add(${file} ${WEB}/${file})

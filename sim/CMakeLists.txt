@@ -2,18 +2,7 @@
 file(GLOB sources CONFIGURE_DEPENDS */*.c run/*/*.c)
 # The scenarios that come with the program: within it, and as files to start one's own from.
 file(GLOB scenarios CONFIGURE_DEPENDS scenarios/*.yaml)
-set(number 0)
-set(shipped "")
-foreach(scenario ${scenarios})
-    get_filename_component(name ${scenario} NAME_WE)
-    string(APPEND shipped "FC_SHIPPED(${number}, \"${name}\", \"${scenario}\")\n")
-    math(EXPR number "${number} + 1")
-endforeach()
-file(CONFIGURE OUTPUT scenario_shipped.inc CONTENT "${shipped}" @ONLY)
-set(shipped_files ${CMAKE_CURRENT_BINARY_DIR}/scenario_shipped.inc)
-set_source_files_properties(scenario/shipped.c PROPERTIES
-                            OBJECT_DEPENDS "${scenarios};${shipped_files}"
-                            COMPILE_DEFINITIONS FC_SHIPPED_FILES="${shipped_files}")
+fc_embed_texts(scenario/shipped.c scenarios/*.yaml)
 install(FILES ${scenarios} DESTINATION ${CMAKE_INSTALL_DATADIR}/fedcat/scenarios COMPONENT sim)
 # The shipped modules are compiled in; their sources and header are installed to build one's own.
 file(GLOB protocols CONFIGURE_DEPENDS protocols/*.c)
@@ -38,9 +27,6 @@ target_compile_options(fc_sim PRIVATE -ffp-contract=off)
 target_link_libraries(fc_sim PUBLIC fc_world fc_store fc_config PRIVATE ${CMAKE_DL_LIBS} fc_lmdb
                       PkgConfig::IGRAPH m PkgConfig::JANSSON PkgConfig::EXPAT)
 target_link_libraries(fc_sim PRIVATE fc_json PkgConfig::ARCHIVE)
-file(GLOB assets CONFIGURE_DEPENDS assets/*)
-set_source_files_properties(report/assets.c PROPERTIES OBJECT_DEPENDS "${assets}" COMPILE_DEFINITIONS
-                            FC_ASSETS="${CMAKE_CURRENT_SOURCE_DIR}/assets")
 add_custom_target(fc_sim_commit BYPRODUCTS commit.c VERBATIM
                   COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR}
                           -DOUTPUT=${CMAKE_CURRENT_BINARY_DIR}/commit.c

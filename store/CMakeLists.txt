@@ -8,9 +8,6 @@ endfunction()
 
 file(GLOB sources CONFIGURE_DEPENDS util/*.c util/os/*.c)
 add_library(fc_util STATIC ${sources})
-set(dictionary ${CMAKE_CURRENT_SOURCE_DIR}/util/dictionary_1.zdict)
-set_source_files_properties(util/dictionary.c PROPERTIES OBJECT_DEPENDS ${dictionary}
-                            COMPILE_DEFINITIONS FC_DICTIONARY_1="${dictionary}")
 target_link_libraries(fc_util PUBLIC fc_options Threads::Threads
                       PRIVATE PkgConfig::SODIUM PkgConfig::CRYPTO fc_msgpack PkgConfig::ZSTD
                               ${CMAKE_DL_LIBS})
@@ -29,9 +26,6 @@ add_folders(fc_json util/json)
 target_link_libraries(fc_json PUBLIC fc_util PRIVATE PkgConfig::JANSSON PkgConfig::SODIUM m)
 
 add_folders(fc_rdf rdf)
-set(contexts ${CMAKE_CURRENT_SOURCE_DIR}/rdf/contexts/published.table)
-set_source_files_properties(rdf/contexts/built_in.c PROPERTIES OBJECT_DEPENDS ${contexts}
-                            COMPILE_DEFINITIONS FC_CONTEXTS_TABLE="${contexts}")
 target_link_libraries(fc_rdf PUBLIC fc_json PRIVATE PkgConfig::EXPAT PkgConfig::CRYPTO
                       fc_libicui18n fc_libicuuc m)
 
@@ -59,6 +53,22 @@ function(fc_compile_tables source)
         set_property(SOURCE ${source} APPEND PROPERTY OBJECT_DEPENDS ${tables}/${name}.inc)
     endforeach()
 endfunction()
+
+# Writes a row {"NAME", "text"} for each file that matches PATTERN. SOURCE includes the rows under
+# its own name: x.c includes "x.inc".
+function(fc_embed_texts source pattern)
+    file(GLOB paths CONFIGURE_DEPENDS ${pattern})
+    set(rows "")
+    foreach(path ${paths})
+        cmake_path(GET path STEM name)
+        string(APPEND rows "{\"${name}\", (const char *)(const unsigned char[]){\n"
+                           "#embed \"${path}\"\n, 0}},\n")
+    endforeach()
+    cmake_path(GET source STEM stem)
+    file(CONFIGURE OUTPUT texts/${stem}.inc CONTENT "${rows}" @ONLY)
+    set_property(SOURCE ${source} APPEND PROPERTY INCLUDE_DIRECTORIES ${CMAKE_CURRENT_BINARY_DIR}/texts)
+endfunction()
+
 fc_compile_tables(util/text/audience_words.c audience_words)
 fc_compile_tables(util/text/iso639.c iso639)
 fc_compile_tables(util/text/theme.c themes)

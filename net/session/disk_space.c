@@ -9,7 +9,8 @@
 enum { COMPRESSION_RATIO = 3, BYTES_PER_ENTRY = 1200 };
 
 /* Keeps the products below from overflowing, whatever a head states. */
-static constexpr uint64_t stated_max = (uint64_t)1 << 44, permille_max = (uint64_t)1 << 19;
+static constexpr uint64_t stated_max = (uint64_t)1 << 44;
+static constexpr uint64_t permille_max = (uint64_t)1 << 19;
 
 static_assert(FC_SPACE_WAITING_MAX == FC_PENDING_MAX / 2, "see fc_pending_has_room");
 

@@ -3,38 +3,18 @@
 #include "sim/scenario/fields.h"
 #include "store/util/text/nearest.h"
 
-/* The build lists the files of sim/scenarios as FC_SHIPPED(number, name, path), so that they are
- * in the program and can be run anywhere. */
-#define FC_SHIPPED(number, name, path)                                                             \
-    __asm__(".pushsection .rodata\n"                                                               \
-            "fc_scenario_" #number "_first:\n"                                                     \
-            ".incbin \"" path "\"\n"                                                               \
-            "fc_scenario_" #number "_last:\n"                                                      \
-            ".byte 0\n"                                                                            \
-            ".popsection\n"                                                                        \
-            ".globl fc_scenario_" #number "_first\n"                                               \
-            ".globl fc_scenario_" #number "_last\n");                                              \
-    extern const uint8_t fc_scenario_##number##_first[], fc_scenario_##number##_last[];
-#include FC_SHIPPED_FILES
-#undef FC_SHIPPED
-
-struct shipped {
-    const char *name;
-    const uint8_t *first, *last;
-};
-#define FC_SHIPPED(number, name, path)                                                             \
-    {name, fc_scenario_##number##_first, fc_scenario_##number##_last},
-static const struct shipped shipped[] = {
-#include FC_SHIPPED_FILES
+/* The files of sim/scenarios are in the program, so that they can be run anywhere. */
+static const struct {
+    const char *name, *text;
+} shipped[] = {
+#include "shipped.inc"
 };
 
 bool fc_scenario_shipped(uint32_t index, struct fc_scenario_file *out)
 {
     if (index >= sizeof shipped / sizeof shipped[0])
         return false;
-    const struct shipped *file = &shipped[index];
-    *out = (struct fc_scenario_file){file->name,
-                                     fc_span(file->first, (size_t)(file->last - file->first))};
+    *out = (struct fc_scenario_file){shipped[index].name, fc_span_str(shipped[index].text)};
     return true;
 }
 

@@ -25,7 +25,7 @@ CLANG_TIDY = "clang-tidy-22"
 SETTINGS = (".clang-tidy", "tests/.clang-tidy")
 INCLUDE = re.compile(r'^\s*#\s*include\s+(?:"([^"]+)"|(\w+))', re.MULTILINE)
 NOISE = re.compile(r"\d+ warnings? (generated|treated)|Suppressed |\[\d+/\d+\] Processing ")
-GCC_ONLY_OPTIONS = ("-fno-ipa-modref", "-fzero-init-padding-bits=unions")  # clang refuses them
+GCC_ONLY_OPTIONS = ("-fzero-init-padding-bits=unions",)  # clang refuses them
 GENERATED = "(generated)"  # stands for an included file that is not in the source tree
 BATCH_FILES = 8  # starting clang-tidy takes a third as long as checking a file
 # The path analysis' limit for each function. With clang's default, a few files take most of the

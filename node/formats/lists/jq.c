@@ -5,8 +5,8 @@
 #include "store/util/ascii.h"
 #include "store/util/text.h"
 
-static const char prelude[] = {
-#include "prelude.inc"
+static const uint8_t prelude[] = {
+#embed "prelude.jq"
 };
 
 #define END_MARKER "[\"end\"]"
@@ -14,7 +14,7 @@ static const char prelude[] = {
 /* The prelude is put on the mapping's first line, so that jq's line numbers are the mapping's. */
 static void write_program(const struct fc_jq_run *run, struct fc_buf *out)
 {
-    for (struct fc_span rest = fc_span_str(prelude); rest.len > 0;) {
+    for (struct fc_span rest = fc_span(prelude, sizeof prelude); rest.len > 0;) {
         const struct fc_span line = fc_ascii_strip(fc_span_take(&rest, '\n'));
         if (line.len > 0 && line.data[0] != '#')
             fc_buf_format(out, "%.*s ", (int)line.len, (const char *)line.data);

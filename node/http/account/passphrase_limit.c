@@ -6,7 +6,8 @@
 
 #include "store/util/limits.h"
 
-static constexpr uint64_t second_us = 1000000, period_us = FC_GUESS_PERIOD_S * 1000000ULL;
+static constexpr uint64_t second_us = 1000000;
+static constexpr uint64_t period_us = FC_GUESS_PERIOD_S * 1000000ULL;
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER; /* guards `slots` */
 
 /* Only governor keys in keys/ are tried, so there are enough slots. */

@@ -8,45 +8,29 @@
 
 #include FC_WEB_VERSION_FILE
 
-/* The build lists the files of node/web as FC_WEB(number, name, path, media type). */
-#define FC_WEB(number, name, path, media_type)                                                     \
-    __asm__(".pushsection .rodata\n"                                                               \
-            "fc_web_" #number "_first:\n"                                                          \
-            ".incbin \"" path "\"\n"                                                               \
-            "fc_web_" #number "_last:\n"                                                           \
-            ".byte 0\n"                                                                            \
-            ".popsection\n"                                                                        \
-            ".globl fc_web_" #number "_first\n"                                                    \
-            ".globl fc_web_" #number "_last\n");                                                   \
-    extern const uint8_t fc_web_##number##_first[], fc_web_##number##_last[];
-#include FC_WEB_FILES
-FC_WEB(page, "", FC_WEB_PAGE, "")
-#undef FC_WEB
-
 #define TABLES "js/facets.js"
 
-struct asset {
+/* The build lists the files of node/web. */
+static const struct asset {
     const char *name, *media_type;
-    const uint8_t *first, *last;
-};
-#define FC_WEB(number, name, path, media_type)                                                     \
-    {name, media_type, fc_web_##number##_first, fc_web_##number##_last},
-static const struct asset assets[] = {
+    struct fc_span bytes;
+} assets[] = {
 #include FC_WEB_FILES
 };
-#undef FC_WEB
 
 struct fc_span fc_page_document(void)
 {
-    return fc_span(fc_web_page_first, (size_t)(fc_web_page_last - fc_web_page_first));
+    static const uint8_t bytes[] = {
+#embed FC_WEB_PAGE
+    };
+    return fc_span(bytes, sizeof bytes);
 }
 
 void fc_page_files(void (*each)(void *ctx, const char *name, struct fc_span bytes), void *ctx)
 {
     each(ctx, TABLES, fc_page_tables());
     for (size_t i = 0; i < sizeof assets / sizeof assets[0]; i++) {
-        each(ctx, assets[i].name,
-             fc_span(assets[i].first, (size_t)(assets[i].last - assets[i].first)));
+        each(ctx, assets[i].name, assets[i].bytes);
     }
 }
 
@@ -67,7 +51,7 @@ static void get_asset(struct fc_http_call *call)
     for (size_t i = 0; i < sizeof assets / sizeof assets[0]; i++) {
         const struct asset *asset = &assets[i];
         if (fc_span_eq(name, fc_span_str(asset->name))) {
-            reply_asset(call, asset->media_type, fc_span(asset->first, (size_t)(asset->last - asset->first)));
+            reply_asset(call, asset->media_type, asset->bytes);
             return;
         }
     }

@@ -13,7 +13,8 @@
 #include "store/util/os/entropy.h"
 
 enum { SEED_BYTES = 32, ID_DIGITS = 8, STATE_COUNT = FC_HOSTING_EXPIRED + 1 };
-static constexpr uint64_t day_ms = 86400000, lifetime_ms = FC_APPLICATION_DAYS * 86400000ULL;
+static constexpr uint64_t day_ms = 86400000;
+static constexpr uint64_t lifetime_ms = FC_APPLICATION_DAYS * 86400000ULL;
 static const char *const state_names[STATE_COUNT] = {"waiting", "admitted", "declined", "expired"};
 static const enum fc_key_kind key_kinds[] = {FC_KEY_FEED, FC_KEY_RECOVERY};
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER; /* guards hosted applications */

@@ -7,8 +7,8 @@
 #include "node/state/home/hash_folder.h"
 #include "node/state/pending/pairs.h"
 
-static constexpr uint64_t clock_skew_max_ms = 5ull * 60 * 1000,
-                          lifetime_ms = FC_APPLICATION_DAYS * 24ull * 3600 * 1000;
+static constexpr uint64_t clock_skew_max_ms = 5ull * 60 * 1000;
+static constexpr uint64_t lifetime_ms = FC_APPLICATION_DAYS * 24ull * 3600 * 1000;
 
 static pthread_mutex_t queue_lock = PTHREAD_MUTEX_INITIALIZER; /* guards pending work on disk */
 

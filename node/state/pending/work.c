@@ -15,7 +15,8 @@
 #include "store/util/append.h"
 #include "store/util/list.h"
 
-static constexpr uint64_t hour_ms = 3600000, lifetime_ms = FC_APPLICATION_DAYS * 24ull * 3600000;
+static constexpr uint64_t hour_ms = 3600000;
+static constexpr uint64_t lifetime_ms = FC_APPLICATION_DAYS * 24ull * 3600000;
 
 void fc_pending_work_finish(struct fc_work *work)
 {

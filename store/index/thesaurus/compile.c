@@ -666,10 +666,9 @@ static bool write_header(const char *table, struct fc_span bytes, uint32_t stemm
 
     snprintf(path, sizeof path, "%s.h", table);
     size_t len = (size_t)snprintf(text, sizeof text,
-                                  "#define FC_CONCEPTS_TABLE_SUM \"%016" PRIx64 "\"\n"
                                   "#define FC_CONCEPTS_SUM 0x%08" PRIx32 "u\n"
                                   "#define FC_CONCEPTS_STEMMER 0x%08" PRIx32 "u\n",
-                                  sum, (uint32_t)(sum ^ sum >> 32), stemmer);
+                                  (uint32_t)(sum ^ sum >> 32), stemmer);
     len += format_define(text + len, sizeof text - len, "FC_CONCEPTS_COUNTS", counts,
                          FC_CONCEPTS_TEXTS);
     len += format_define(text + len, sizeof text - len, "FC_CONCEPTS_STARTS", starts,

@@ -6,18 +6,12 @@
 #include "store/index/thesaurus/table.h"
 #include "store/util/text/words.h"
 
-/* The build supplies the table's path, as for store/util/dictionary.c, and a header with its sizes
- * and checksum, so that a compiler cache notices when the table changes. */
+/* The build supplies the table's path, and a header with its sizes and checksum. */
 #include FC_CONCEPTS_HEADER
-__asm__("# " FC_CONCEPTS_TABLE_SUM "\n"
-        ".pushsection .rodata\n"
-        ".balign 16\n"
-        "fc_concepts_table:\n"
-        ".incbin \"" FC_CONCEPTS_TABLE "\"\n"
-        ".popsection\n"
-        ".globl fc_concepts_table\n");
 
-extern const uint8_t fc_concepts_table[];
+static const uint8_t table_bytes[] = {
+#embed FC_CONCEPTS_TABLE
+};
 
 /* The offsets of fields within their rows (table.h). */
 enum {
@@ -48,7 +42,7 @@ static inline uint32_t count_of(enum fc_concepts_section section)
 static inline const uint8_t *row_of(enum fc_concepts_section section, uint32_t number)
 {
     static const uint32_t sizes[] = FC_CONCEPTS_ROW_BYTES, starts[] = FC_CONCEPTS_STARTS;
-    return fc_concepts_table + starts[section] + (size_t)sizes[section] * number;
+    return table_bytes + starts[section] + (size_t)sizes[section] * number;
 }
 
 static inline uint32_t next_slot(uint32_t slot, uint32_t slots)

@@ -21,16 +21,9 @@
 
 #include "store/util/append.h"
 
-/* Embeds the table between the two symbols. */
-__asm__(".pushsection .rodata\n"
-        "fc_contexts_first:\n"
-        ".incbin \"" FC_CONTEXTS_TABLE "\"\n"
-        "fc_contexts_last:\n"
-        ".byte 0\n"
-        ".popsection\n"
-        ".globl fc_contexts_first\n"
-        ".globl fc_contexts_last\n");
-extern const uint8_t fc_contexts_first[], fc_contexts_last[];
+static const uint8_t published[] = {
+#embed "published.table"
+};
 
 /* A cursor in the table, and the JSON written so far. */
 struct converter {
@@ -218,8 +211,7 @@ static bool glob_matches(struct fc_span pattern, struct fc_span text)
  * lacks the URL. */
 static struct fc_span find_rows(struct fc_span url, bool exact_only)
 {
-    struct fc_span table =
-        fc_span(fc_contexts_first, (size_t)(fc_contexts_last - fc_contexts_first));
+    struct fc_span table = fc_span(published, sizeof published);
     const uint8_t *body = memmem(table.data, table.len, "\n\n", 2);
     /* In the index, a line that starts with "#" is a comment, and a URL may be a glob pattern.
      * Offsets count from the start of the body. */
@@ -231,7 +223,7 @@ static struct fc_span find_rows(struct fc_span url, bool exact_only)
         if (offset.data[0] == '#' || (approximate && exact_only) || !glob_matches(pattern, url))
             continue;
         const uint8_t *rows = body + 2 + strtoul((const char *)offset.data, nullptr, 10);
-        return fc_span(rows, (size_t)(fc_contexts_last - rows));
+        return fc_span(rows, (size_t)(published + sizeof published - rows));
     }
     return fc_span(nullptr, 0);
 }

@@ -20,7 +20,8 @@ enum {
     POLL_US = 100 * 1000, /* a finished call does not wake the loop */
     PAUSE_FACTOR = 4,     /* between verifications, in the last one's durations */
 };
-static constexpr uint64_t hour_us = 3600ULL * 1000 * 1000, day_us = 24 * 3600ULL * 1000 * 1000;
+static constexpr uint64_t hour_us = 3600ULL * 1000 * 1000;
+static constexpr uint64_t day_us = 24 * 3600ULL * 1000 * 1000;
 
 enum job { JOB_NONE, JOB_BATCH, JOB_REST, JOB_ALL };
 

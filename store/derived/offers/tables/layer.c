@@ -95,7 +95,8 @@ static enum fc_err read_status(struct fc_offer_layer *layer, enum fc_status stat
 static enum fc_err read_sets(struct fc_offer_layer *layer)
 {
     static const uint8_t seen[] = {FC_INDEX_SET, FC_SET_SEEN}, pending = FC_INDEX_PENDING;
-    static constexpr uint8_t follow_up = FC_FILTER_FOLLOW_UP, supporting = FC_FILTER_SUPPORTING;
+    static constexpr uint8_t follow_up = FC_FILTER_FOLLOW_UP;
+    static constexpr uint8_t supporting = FC_FILTER_SUPPORTING;
     enum fc_err err = fc_index_docs_all(layer->txn, fc_span(seen, sizeof seen), layer->visible);
     if (err == FC_OK)
         err = read_status(layer, FC_STATUS_ACTIVE, layer->active);

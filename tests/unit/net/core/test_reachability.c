@@ -11,7 +11,8 @@
 #include "tests/support/world.h"
 
 enum { PARIS, BERLIN };
-static constexpr uint64_t second_us = 1000000, minute_us = 60000000;
+static constexpr uint64_t second_us = 1000000;
+static constexpr uint64_t minute_us = 60000000;
 
 /* Berlin dials paris. */
 static struct fc_world *found(bool berlin_dials_only)

@@ -14,8 +14,12 @@
 #include "tests/support/world.h"
 
 enum { PARIS, BERLIN, OSLO, ROME };
-static constexpr uint64_t second_us = 1000000, minute_us = 60000000, hour_us = 3600000000;
-static constexpr int64_t minute_ms = 60000, hour_ms = 3600000, day_ms = 86400000;
+static constexpr uint64_t second_us = 1000000;
+static constexpr uint64_t minute_us = 60000000;
+static constexpr uint64_t hour_us = 3600000000;
+static constexpr int64_t minute_ms = 60000;
+static constexpr int64_t hour_ms = 3600000;
+static constexpr int64_t day_ms = 86400000;
 
 static struct {
     struct fc_world *world;

@@ -5,7 +5,8 @@
 #include "store/core/local/settling.h"
 #include "tests/support/governance.h"
 
-static constexpr uint64_t day_ms = 24ull * 3600 * 1000, period_ms = 14 * 24ull * 3600 * 1000;
+static constexpr uint64_t day_ms = 24ull * 3600 * 1000;
+static constexpr uint64_t period_ms = 14 * 24ull * 3600 * 1000;
 
 static void run_on_day(struct fc_test_case *test, uint64_t day, uint64_t period)
 {
