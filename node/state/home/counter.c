@@ -11,7 +11,6 @@
 #include <unistd.h>
 
 #include "node/state/home/feed_skip.h"
-#include "node/state/home/keyfile.h"
 #include "store/util/os/file.h"
 #include "store/util/pack.h"
 
@@ -208,52 +207,9 @@ static int lock_directory(const char *path, int operation)
     return fd;
 }
 
-/* Removes what an interrupted creation has left. A counter goes only if it is the draft's own: any
- * other belongs to a key that was moved away, and may have signed. */
-static enum fc_err discard_draft(const char *key_path, const char *draft_path)
+int fc_counter_lock_directory(const char *key_path)
 {
-    struct fc_keyfile draft;
-    struct fc_key owner;
-    enum fc_err err = fc_keyfile_read(draft_path, &draft);
-    if (err != FC_OK)
-        return err == FC_E_MISSING ? FC_OK : err;
-    if (fc_counter_peek_key(key_path, &owner) && fc_key_eq(&owner, &draft.public_key)) {
-        char *path = counter_path(key_path, 0);
-        err = path ? fc_file_remove(path) : FC_E_NOMEM;
-        free(path);
-    }
-    return err == FC_OK ? fc_file_remove(draft_path) : err;
-}
-
-enum fc_err fc_counter_create_with_key(const char *key_path, const struct fc_key *key,
-                                       struct fc_span key_text)
-{
-    char *draft_path = NULL;
-    if (asprintf(&draft_path, "%s.new", key_path) < 0)
-        return FC_E_NOMEM;
-    const int directory = lock_directory(key_path, LOCK_EX);
-    enum fc_err err = FC_OK;
-    if (directory < 0)
-        err = errno == EWOULDBLOCK ? FC_E_LOCKED : fc_file_error(errno);
-    else if (access(key_path, F_OK) == 0)
-        err = FC_E_KNOWN;
-    if (err == FC_OK)
-        err = discard_draft(key_path, draft_path);
-    if (err == FC_OK)
-        err = fc_file_write(draft_path, key_text, 0600, true);
-    if (err == FC_OK) {
-        err = fc_counter_create(key_path, key);
-        if (err == FC_OK && rename(draft_path, key_path) != 0)
-            err = fc_file_error(errno);
-        if (err == FC_OK)
-            err = fc_file_sync_directory(key_path);
-        else if (discard_draft(key_path, draft_path) != FC_OK)
-            err = FC_E_IO;
-    }
-    if (directory >= 0)
-        close(directory);
-    free(draft_path);
-    return err;
+    return lock_directory(key_path, LOCK_EX);
 }
 
 static enum fc_err lock_counter(const struct fc_counter *counter)

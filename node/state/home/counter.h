@@ -24,10 +24,9 @@ struct fc_counter_state {
 
 /* A zero counter for a new key. FC_E_KNOWN when one is there. */
 enum fc_err fc_counter_create(const char *key_path, const struct fc_key *key);
-/* The same, together with the key's file, which appears last: no interruption leaves a key that
- * cannot sign. FC_E_KNOWN also when the key is there. FC_E_LOCKED. */
-enum fc_err fc_counter_create_with_key(const char *key_path, const struct fc_key *key,
-                                       struct fc_span key_text);
+/* Locks the key's directory against other processes that create, rename or erase a counter. Close
+ * the descriptor to release it. Returns -1 and sets errno on failure. */
+int fc_counter_lock_directory(const char *key_path);
 /* A zero counter in place of a missing or damaged counter. The store must hold a head that the key has
  * signed, or the key would sign its first version again. */
 enum fc_err fc_counter_replace(const char *key_path, const struct fc_key *key);

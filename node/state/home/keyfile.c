@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -89,6 +90,52 @@ void fc_keyfile_wipe_buf(struct fc_buf *buf)
     fc_buf_finish(buf);
 }
 
+/* Removes what an interrupted creation has left. A counter goes only if it is the draft's own: any
+ * other belongs to a key that was moved away, and may have signed. */
+static enum fc_err discard_draft(const char *key_path, const char *draft_path)
+{
+    struct fc_keyfile draft;
+    struct fc_key owner;
+    enum fc_err err = fc_keyfile_read(draft_path, &draft);
+    if (err != FC_OK)
+        return err == FC_E_MISSING ? FC_OK : err;
+    if (fc_counter_peek_key(key_path, &owner) && fc_key_eq(&owner, &draft.public_key))
+        fc_keyfile_discard(key_path);
+    return fc_file_remove(draft_path);
+}
+
+/* The key's file appears last, so that no interruption leaves a key that cannot sign. */
+static enum fc_err write_with_counter(const char *key_path, const struct fc_key *key,
+                                      struct fc_span key_text)
+{
+    char *draft_path = NULL;
+    if (asprintf(&draft_path, "%s.new", key_path) < 0)
+        return FC_E_NOMEM;
+    const int directory = fc_counter_lock_directory(key_path);
+    enum fc_err err = FC_OK;
+    if (directory < 0)
+        err = errno == EWOULDBLOCK ? FC_E_LOCKED : fc_file_error(errno);
+    else if (access(key_path, F_OK) == 0)
+        err = FC_E_KNOWN;
+    if (err == FC_OK)
+        err = discard_draft(key_path, draft_path);
+    if (err == FC_OK)
+        err = fc_file_write(draft_path, key_text, 0600, true);
+    if (err == FC_OK) {
+        err = fc_counter_create(key_path, key);
+        if (err == FC_OK && rename(draft_path, key_path) != 0)
+            err = fc_file_error(errno);
+        if (err == FC_OK)
+            err = fc_file_sync_directory(key_path);
+        else if (discard_draft(key_path, draft_path) != FC_OK)
+            err = FC_E_IO;
+    }
+    if (directory >= 0)
+        close(directory);
+    free(draft_path);
+    return err;
+}
+
 enum fc_err fc_keyfile_create(const char *path, enum fc_key_kind kind, const uint8_t seed[32],
                               struct fc_span passphrase, struct fc_key *public_key)
 {
@@ -97,7 +144,7 @@ enum fc_err fc_keyfile_create(const char *path, enum fc_key_kind kind, const uin
     derive(&key, seed, &key.public_key);
     enum fc_err err = write_text(kind, &key.public_key, seed, passphrase, &text);
     if (err == FC_OK && kind == FC_KEY_FEED) {
-        err = fc_counter_create_with_key(path, &key.public_key, fc_buf_span(&text));
+        err = write_with_counter(path, &key.public_key, fc_buf_span(&text));
     } else if (err == FC_OK) {
         err = fc_file_write(path, fc_buf_span(&text), 0600, true);
     }
