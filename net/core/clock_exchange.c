@@ -7,7 +7,7 @@
 static void send_time(struct fc_core *core, struct fc_session *session)
 {
     const struct fc_wire message = {.kind = FC_WIRE_CLOCK, .clock = {core->wall_ms}};
-    if (!session->clock.is_supported || session->unproven)
+    if (session->unproven)
         return;
     session->clock.sent++;
     fc_session_send(core, session, &message);
@@ -35,7 +35,6 @@ void fc_clock_exchange_receive(struct fc_core *core, struct fc_session *session,
 static void forget_times(struct fc_session *session)
 {
     session->clock.is_known = false;
-    session->clock.watches_checkpoints = false;
     for (uint32_t i = 0; i < session->pending_count; i++)
         if (session->pending[i].wait == FC_WAIT_TIME)
             session->pending[i].due_us = 0;

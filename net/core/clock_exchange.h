@@ -6,7 +6,7 @@
 
 #include "net/session/session.h"
 
-/* Sends this node's time, if the peer's protocol version has the message. */
+/* Sends this node's time, once the peer is known to be a member. */
 void fc_clock_exchange_open(struct fc_core *core, struct fc_session *session);
 
 /* Handles a CLOCK message. */

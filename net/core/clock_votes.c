@@ -3,7 +3,6 @@
 #include <stdlib.h>
 
 #include "net/core/clock_skew.h"
-#include "net/session/cursor.h"
 #include "net/session/heard.h"
 
 /* The votes while they are being collected. */
@@ -13,33 +12,8 @@ struct ballot {
     int64_t own_offset_ms;
     struct fc_clock_vote *votes; /* with room for all sessions, the witnesses and this node */
     uint32_t count;
-    uint32_t awaited, silent; /* as in struct fc_clock_votes */
+    uint32_t awaited; /* as in struct fc_clock_votes */
 };
-
-static uint64_t later_of(uint64_t a_ms, uint64_t b_ms)
-{
-    return a_ms > b_ms ? a_ms : b_ms;
-}
-
-/* The time of the node's latest checkpoint, or 0. */
-static uint64_t checkpoint_time_ms(struct fc_replica *replica, const struct fc_node *node)
-{
-    const struct fc_checkpoint *checkpoint =
-        fc_ledger_checkpoint_of(fc_replica_ledger(replica), &node->participant, &node->key);
-    return checkpoint ? checkpoint->time_ms : 0;
-}
-
-/* The latest time in the node's descriptor and checkpoint and in its operator's feed, or 0. */
-static uint64_t latest_signed_ms(struct fc_replica *replica, const struct fc_node *node)
-{
-    struct fc_feed feed;
-    uint64_t time_ms = checkpoint_time_ms(replica, node);
-    if (node->descriptor)
-        time_ms = later_of(time_ms, node->descriptor->descriptor.time_ms);
-    if (fc_replica_feed(replica, &node->participant, &feed) == FC_OK)
-        time_ms = later_of(time_ms, feed.time_ms);
-    return time_ms;
-}
 
 static bool is_nearer_to_own_clock(const struct ballot *ballot, int64_t a_ms, int64_t b_ms)
 {
@@ -64,39 +38,6 @@ static void add_vote(struct ballot *ballot, const struct fc_node *node, int64_t 
         *existing = vote;
 }
 
-/* For a peer without CLOCK. The checkpoint that it had when this node caught up may be of any age,
- * but the next one is new, and so tells the peer's time. */
-static void watch_checkpoints(struct ballot *ballot, struct fc_session *session,
-                              const struct fc_node *node)
-{
-    struct fc_peer_clock *clock = &session->clock;
-    const uint64_t time_ms = checkpoint_time_ms(ballot->core->config.replica, node);
-    if (clock->watches_checkpoints && time_ms != clock->checkpoint_ms) {
-        clock->offset_ms = fc_clock_offset_ms(ballot->poll->now_us, time_ms);
-        clock->is_known = true;
-    }
-    clock->checkpoint_ms = time_ms;
-    clock->watches_checkpoints = true;
-}
-
-/* For a peer without CLOCK that has sent no new checkpoint yet. Its latest signature votes against
- * this clock if it is dated well ahead, and for this clock if it is recent. An old one casts no
- * vote. */
-static void vote_by_signatures(struct ballot *ballot, const struct fc_node *node)
-{
-    const struct fc_clock_poll *poll = ballot->poll;
-    struct fc_replica *replica = ballot->core->config.replica;
-    const uint64_t time_ms = latest_signed_ms(replica, node);
-    const uint64_t old_after_ms =
-        fc_clock_old_after_ms(fc_replica_ledger(replica), poll->checkpoint_ms);
-    if (time_ms > poll->wall_ms + FC_SKEW_MS)
-        add_vote(ballot, node, fc_clock_offset_ms(poll->now_us, time_ms));
-    else if (time_ms + old_after_ms >= poll->wall_ms)
-        add_vote(ballot, node, ballot->own_offset_ms);
-    else
-        ballot->silent++;
-}
-
 static void collect_peer_votes(struct ballot *ballot)
 {
     struct fc_core *core = ballot->core;
@@ -111,17 +52,8 @@ static void collect_peer_votes(struct ballot *ballot)
                 FC_OK ||
             fc_hash_eq(&node.participant, &own_operator) != ballot->poll->asks_own_nodes)
             continue;
-        /* Before this node has caught up, the signatures that it holds may be as old as a clock
-         * that was rolled back with them. */
-        const bool uses_signatures =
-            !session->clock.is_supported &&
-            (session->clock.watches_checkpoints || fc_cursor_has_all_that_fits(core, session));
-        if (uses_signatures)
-            watch_checkpoints(ballot, session, &node);
         if (session->clock.is_known)
             add_vote(ballot, &node, session->clock.offset_ms);
-        else if (uses_signatures)
-            vote_by_signatures(ballot, &node);
         else
             ballot->awaited++;
     }
@@ -170,7 +102,6 @@ void fc_clock_votes_count(struct fc_core *core, const struct fc_clock_poll *poll
     collect_witness_votes(&ballot);
 
     out->awaited = ballot.awaited;
-    out->silent = ballot.silent;
     for (uint32_t i = 0; i < ballot.count; i++) {
         if (fc_clocks_agree(ballot.votes[i].offset_ms, ballot.own_offset_ms)) {
             out->agreeing++;
@@ -189,12 +120,6 @@ void fc_clock_votes_count(struct fc_core *core, const struct fc_clock_poll *poll
 
 bool fc_clock_peer_is_ahead(struct fc_core *core, const struct fc_session *session)
 {
-    struct fc_replica *replica = core->config.replica;
-    struct fc_node node;
-    if (session->clock.is_supported)
-        return !session->clock.is_known ||
-               session->clock.offset_ms >
-                   fc_clock_offset_ms(core->now_us, core->wall_ms) + FC_SKEW_MS;
-    return fc_ledger_node(fc_replica_ledger(replica), &session->key, &node) != FC_OK ||
-           latest_signed_ms(replica, &node) > core->wall_ms + FC_SKEW_MS;
+    return !session->clock.is_known ||
+           session->clock.offset_ms > fc_clock_offset_ms(core->now_us, core->wall_ms) + FC_SKEW_MS;
 }

@@ -1,10 +1,8 @@
 /* Compares this node's clock with those of the other operators that it hears.
  *
  * Each operator has one vote. If several of its nodes tell their time, the time that is nearest to
- * this clock counts. A vote comes from one of three sources:
+ * this clock counts. A vote comes from one of two sources:
  * - A peer's last CLOCK message.
- * - The signatures of a peer of release 0.5 or earlier, which sends no CLOCK. It agrees if it has
- *   signed recently, and its next checkpoint stands in for the message.
  * - A "witness": an operator whose new checkpoint came through other nodes. It can vote for this
  *   clock, but never against it. */
 #ifndef FC_NET_CORE_CLOCK_VOTES_H
@@ -26,7 +24,6 @@ struct fc_clock_vote {
 struct fc_clock_votes {
     uint32_t agreeing, disagreeing; /* without this node's own vote */
     uint32_t awaited;               /* connected peers that have yet to vote */
-    uint32_t silent;                /* peers without CLOCK whose signatures are all old */
     /* The median of all votes. Of two in the middle, it is the one nearer to this clock. */
     int64_t median_offset_ms;
     struct fc_clock_vote dissenters[FC_CLOCK_DISSENTERS_MAX]; /* the first of `disagreeing` */
@@ -34,7 +31,6 @@ struct fc_clock_votes {
 
 struct fc_clock_poll {
     uint64_t now_us, wall_ms;
-    uint64_t checkpoint_ms; /* the shortest interval between checkpoints */
     bool has_own_vote;
     /* Only a federation's sole operator asks its own nodes, which have one vote each. They may
      * share its source of time, and its snapshots. */
@@ -46,8 +42,8 @@ void fc_clock_votes_count(struct fc_core *core, const struct fc_clock_poll *poll
                           struct fc_clock_votes *out);
 
 /* Whether the peer's time is later than this node's by more than FC_SKEW_MS. Its future-dated heads
- * may then be honest ones. Also true if its first CLOCK has yet to arrive, or if it sends none and
- * the ledger does not know it. Call it within a step of the core, whose clocks it reads. */
+ * may then be honest ones. Also true if its first CLOCK has yet to arrive. Call it within a step of
+ * the core, whose clocks it reads. */
 bool fc_clock_peer_is_ahead(struct fc_core *core, const struct fc_session *session);
 
 #endif

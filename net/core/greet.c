@@ -68,7 +68,7 @@ static void send_hello(struct fc_core *core, struct fc_session *session)
     struct fc_node self;
 
     hello->version_min = FC_WIRE_VERSION;
-    hello->version_max = FC_WIRE_VERSION_CLOCK;
+    hello->version_max = FC_WIRE_VERSION;
     hello->federation = fc_replica_federation(core->config.replica);
     if (charter) {
         hello->charter_version = charter->charter.version;
@@ -216,14 +216,23 @@ static void open_session(struct fc_core *core, struct fc_session *session)
     fc_listed_note(core, &session->key, FC_BOOTSTRAP_NOT_MEMBER);
 }
 
+static const char other_version[] =
+    "no protocol version in common: upgrade fedcat on the older of the two nodes";
+
+static void refuse_version(struct fc_core *core, struct fc_session *session)
+{
+    fc_session_close(core, session, FC_GOODBYE_PROTOCOL, other_version);
+    fc_listed_note_refusal(core, &session->key, other_version);
+}
+
 static bool acceptable(struct fc_core *core, struct fc_session *session,
                        const struct fc_wire_hello *hello)
 {
     struct fc_hash federation = fc_replica_federation(core->config.replica);
     if (session->state != FC_SESSION_GREETING || session->greeted)
         fc_session_close(core, session, FC_GOODBYE_PROTOCOL, "a second hello");
-    else if (hello->version_min > FC_WIRE_VERSION_CLOCK || hello->version_max < FC_WIRE_VERSION)
-        fc_session_close(core, session, FC_GOODBYE_PROTOCOL, "no protocol version in common");
+    else if (hello->version_min > FC_WIRE_VERSION || hello->version_max < FC_WIRE_VERSION)
+        refuse_version(core, session);
     else if (!fc_hash_eq(&hello->federation, &federation))
         fc_session_close(core, session, FC_GOODBYE_FEDERATION, "belongs to another federation");
     else if (!fc_key_eq(&hello->node_key, &session->key))
@@ -238,8 +247,6 @@ void fc_greet_hello(struct fc_core *core, struct fc_session *session,
     if (!acceptable(core, session, hello))
         return;
     session->greeted = true;
-    session->serves_rest = hello->version_max >= FC_WIRE_VERSION_REST;
-    session->clock.is_supported = hello->version_max >= FC_WIRE_VERSION_CLOCK;
     session->charter_version = hello->charter_version;
     session->charter = hello->charter;
     session->hello_epoch = hello->epoch;
@@ -292,6 +299,12 @@ void fc_greet_goodbye(struct fc_core *core, struct fc_session *session,
     else if (!duplicate && session->peer)
         session->peer->attempts += 2; /* it meant it: come back later rather than sooner */
     fc_listed_peer_closed(core, &session->key, (enum fc_goodbye)goodbye->code);
+    /* The peer has seen nothing but this node's hello, so only its version can be at fault. */
+    if (goodbye->code == FC_GOODBYE_PROTOCOL && !session->inbound && !session->greeted) {
+        fc_effects_log(core->effects, FC_LOG_INFO, "peer %s: %s", fc_short_key(&session->key).text,
+                       other_version);
+        fc_listed_note_refusal(core, &session->key, other_version);
+    }
     if (goodbye->code == FC_GOODBYE_MEMBER)
         fc_refusals_add(core, &session->key);
     /* When both ends dial at once, the spare link is closed sooner than this. */

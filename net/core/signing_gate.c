@@ -207,7 +207,7 @@ static bool has_heard_enough(const struct fc_heard_count *heard,
 }
 
 static bool do_peers_confirm_clock(const struct fc_gate *gate, const struct others *others,
-                                   const struct fc_heard_count *heard, uint64_t now_us)
+                                   uint64_t now_us)
 {
     const struct fc_gate_evidence *evidence = &gate->evidence;
     const struct fc_clock_votes *votes = &evidence->votes;
@@ -217,9 +217,8 @@ static bool do_peers_confirm_clock(const struct fc_gate *gate, const struct othe
         return true;
     if (!is_sole_operator(others) && gap_age_us(gate, now_us) < FC_GATE_SETTLE_US)
         return false;
-    /* Peers of earlier releases would have signed a checkpoint by now, if they signed any. */
     if (!has_votes(gate, evidence->offset_ms))
-        return votes->silent > 0 && now_us >= heard->first_us + FC_CLOCK_DOUBT_US;
+        return false;
     /* The first vote may come from a machine whose clock is wrong in the same way. Unless the
      * outcome is clear, more operators get some time to be heard. */
     return votes->agreeing > votes->disagreeing + votes->awaited ||
@@ -255,7 +254,6 @@ static void weigh_evidence(struct fc_gate *gate, struct fc_core *core, uint64_t 
     }
     const struct fc_clock_poll poll = {.now_us = now_us,
                                        .wall_ms = wall_ms,
-                                       .checkpoint_ms = gate->config.checkpoint_ms,
                                        .has_own_vote = is_confirmed(gate, evidence->offset_ms),
                                        .asks_own_nodes = is_sole_operator(&others)};
     fc_clock_votes_count(core, &poll, &evidence->votes);
@@ -263,7 +261,7 @@ static void weigh_evidence(struct fc_gate *gate, struct fc_core *core, uint64_t 
     evidence->is_caught_up = has_heard_enough(heard, existing, now_us);
 
     const bool do_peers_open =
-        evidence->is_caught_up && do_peers_confirm_clock(gate, &others, heard, now_us);
+        evidence->is_caught_up && do_peers_confirm_clock(gate, &others, now_us);
     if (do_peers_open)
         gate->has_waited = false;
     if (do_peers_open || may_open_alone(gate, &others, now_us))

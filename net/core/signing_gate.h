@@ -51,7 +51,6 @@ struct fc_gate_verdict {
 
 /* The owner keeps these up to date. */
 struct fc_gate_config {
-    uint64_t checkpoint_ms;  /* the shortest interval between checkpoints */
     uint64_t alone_after_us; /* UINT64_MAX: never */
     bool expects_peers;      /* it knows of other nodes that run or have run */
 };

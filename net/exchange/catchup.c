@@ -198,7 +198,7 @@ void fc_catchup_begin(struct fc_core *core, struct fc_catchup *load, struct fc_s
     fc_paused_take(core, load);
     if (fc_core_store_failed(core, err))
         return;
-    if (load->load && session->serves_rest && version >= load->since &&
+    if (load->load && version >= load->since &&
         (err != FC_OK || feed.version < load->since))
         ask_rest(core, load);
     else if (err == FC_OK && (feed.damaged || version <= feed.version))

@@ -180,8 +180,7 @@ void fc_paused_keep(struct fc_core *core, struct fc_catchup *load);
 
 /* Returns the earliest time to ask this peer for a head: 0, or later if the peer cannot resume the
  * feed's paused sync. */
-uint64_t fc_paused_ask_at_us(const struct fc_core *core, const struct fc_session *session,
-                             const struct fc_pending *pending);
+uint64_t fc_paused_ask_at_us(const struct fc_core *core, const struct fc_pending *pending);
 
 /* If there is a paused sync of `load`'s feed, moves it into `load`, to be resumed. */
 void fc_paused_take(struct fc_core *core, struct fc_catchup *load);

@@ -76,16 +76,14 @@ void fc_paused_restore(struct fc_core *core)
     (void)fc_core_store_failed(core, err);
 }
 
-/* A peer cannot resume a sync if it does not support REST requests, or if its head is older than
- * the one that the sync began with. Asking it would discard the progress, so other peers get some
- * time first. */
-uint64_t fc_paused_ask_at_us(const struct fc_core *core, const struct fc_session *session,
-                             const struct fc_pending *pending)
+/* A peer cannot resume a sync if its head is older than the one that the sync began with. Asking it
+ * would discard the progress, so other peers get some time first. */
+uint64_t fc_paused_ask_at_us(const struct fc_core *core, const struct fc_pending *pending)
 {
     for (uint32_t i = 0; i < core->paused_count; i++) {
         const struct fc_paused *paused = &core->paused[i];
         if (fc_hash_eq(&paused->participant, &pending->participant) &&
-            (!session->serves_rest || pending->version < paused->since))
+            pending->version < paused->since)
             return paused->paused_us + (uint64_t)FC_PAUSED_WAIT_S * FC_SECOND_US;
     }
     return 0;

@@ -94,7 +94,7 @@ static bool is_ready(struct fc_core *core, const struct fc_session *session,
     uint64_t at_us = backoff_until_us(core, session, &pending->participant);
     if (at_us < pending->due_us)
         at_us = pending->due_us;
-    uint64_t resume_wait_until_us = fc_paused_ask_at_us(core, session, pending);
+    uint64_t resume_wait_until_us = fc_paused_ask_at_us(core, pending);
     if (at_us < resume_wait_until_us)
         at_us = resume_wait_until_us;
     if (at_us > core->now_us)

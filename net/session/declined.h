@@ -1,9 +1,9 @@
 /* Remembers the records that a peer holds but this node has chosen not to keep. An example is the
  * successor of a charter that this node has excluded by pinning its rival.
  *
- * Nodes of earlier releases go on offering such records. Without this list, every comparison of the
- * two nodes' records would find them missing and fetch them again. Each session has its own list,
- * so one peer cannot hide another's records. */
+ * A peer that has pinned that charter goes on offering them. Without this list, every comparison of
+ * the two nodes' records would find them missing and fetch them again. Each session has its own
+ * list, so one peer cannot hide another's records. */
 #ifndef FC_NET_SESSION_DECLINED_H
 #define FC_NET_SESSION_DECLINED_H
 

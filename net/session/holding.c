@@ -132,8 +132,7 @@ static enum fc_err add_frozen(struct fc_holding *holding, const struct fc_freeze
     return FC_OK;
 }
 
-/* A peer may still hold the feed: one of the first release, which goes by the last valid version
- * where there was a freeze before. */
+/* A peer still holds the feed until the removal has reached it and counts there. */
 static enum fc_err add_removed(struct fc_holding *holding, const struct fc_ledger *ledger,
                                const struct fc_sip_key *key, const struct fc_held *record)
 {

@@ -151,6 +151,11 @@ void fc_listed_note(struct fc_core *core, const struct fc_key *key, enum fc_boot
     record_outcome(core, key, state, "");
 }
 
+void fc_listed_note_refusal(struct fc_core *core, const struct fc_key *key, const char *reason)
+{
+    record_outcome(core, key, FC_BOOTSTRAP_REFUSED, reason);
+}
+
 void fc_listed_we_closed(struct fc_core *core, const struct fc_key *key, enum fc_goodbye code)
 {
     if (code == FC_GOODBYE_FEDERATION)

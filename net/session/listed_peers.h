@@ -23,6 +23,7 @@ void fc_listed_review(struct fc_core *core); /* updates `removed` from the ledge
 /* The following functions record the outcome of a contact with a peer. They ignore keys that are
  * not listed. `code` is the reason in the GOODBYE message. */
 void fc_listed_note(struct fc_core *core, const struct fc_key *key, enum fc_bootstrap_state state);
+void fc_listed_note_refusal(struct fc_core *core, const struct fc_key *key, const char *reason);
 void fc_listed_we_closed(struct fc_core *core, const struct fc_key *key, enum fc_goodbye code);
 void fc_listed_peer_closed(struct fc_core *core, const struct fc_key *key, enum fc_goodbye code);
 void fc_listed_ended(struct fc_core *core, const struct fc_key *key); /* its session ended */

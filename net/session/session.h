@@ -90,19 +90,15 @@ struct fc_session {
     struct fc_hash said_charter;
     bool greeted;             /* the peer's hello came */
     uint64_t charter_version; /* of it, as the rest */
-    bool serves_rest;
     struct fc_hash charter;
     uint64_t hello_epoch, hello_index;
     struct fc_hash hello_heads, hello_records;
     struct fc_buf certificate, descriptor;
 
     struct fc_peer_clock { /* net/core/clock_exchange.h */
-        bool is_supported, is_known;
+        bool is_known;
         int64_t offset_ms; /* of the peer's wall clock from this node's monotonic clock */
         uint64_t sent, received;
-        /* Without `is_supported`: the time of the peer's last checkpoint (net/core/clock_votes.c). */
-        bool watches_checkpoints;
-        uint64_t checkpoint_ms;
     } clock;
 
     uint64_t told;   /* of the own log: see struct fc_wire_mark's prev */

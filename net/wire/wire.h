@@ -12,9 +12,7 @@
 #include "store/util/pack.h"
 
 enum {
-    FC_WIRE_VERSION = 1,       /* that all nodes speak */
-    FC_WIRE_VERSION_REST = 2,  /* the same and REST */
-    FC_WIRE_VERSION_CLOCK = 3, /* the same and CLOCK */
+    FC_WIRE_VERSION = 3,
     FC_WIRE_VERSIONS_MAX = 255,
     FC_PAGE_BYTES = 256 * 1024, /* a page of records is closed at this size */
     FC_PAGE_ROWS_MAX = 8192,

@@ -79,8 +79,7 @@ static bool expects_peers(const struct fc_world_node *node)
 
 static struct fc_gate_config gate_config(const struct fc_world_node *node)
 {
-    return (struct fc_gate_config){.checkpoint_ms = FC_CHECKPOINT_LEAST_MS,
-                                   .alone_after_us = alone_after_us,
+    return (struct fc_gate_config){.alone_after_us = alone_after_us,
                                    .expects_peers = expects_peers(node)};
 }
 

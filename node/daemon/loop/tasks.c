@@ -74,7 +74,7 @@ static enum fc_err check_readiness(struct fc_daemon *d, uint64_t now_us)
 {
     fc_daemon_watch_clock(d);
     fc_harvests_allow(d->harvests, fc_signing_check(&d->service, FC_GATE_LOCAL).is_allowed);
-    fc_peer_reports_run(&d->peer_reports, now_us);
+    fc_peer_reports_run(&d->peer_reports, d->config->checkpoint_seconds * 1000ULL, now_us);
     /* If disk space was freed, end the back-off so that writes are tried again at once. */
     if (fc_alerts_run(&d->troubles, now_us))
         fc_daemon_note_success(d);

@@ -22,13 +22,13 @@ void fc_peer_reports_finish(struct fc_peer_reports *reports)
     fc_buf_finish(&reports->forked_feeds);
 }
 
-static void check_reachability(struct fc_peer_reports *reports, uint64_t now_us)
+static void check_reachability(struct fc_peer_reports *reports, uint64_t checkpoint_ms,
+                               uint64_t now_us)
 {
     struct fc_service *service = reports->service;
     const enum fc_reachable before = service->reachable;
-    service->reachable =
-        fc_reachability_check(&reports->reachability, service->core,
-                              service->gate.config.checkpoint_ms, now_us, fc_clock_wall_ms());
+    service->reachable = fc_reachability_check(&reports->reachability, service->core, checkpoint_ms,
+                                               now_us, fc_clock_wall_ms());
     if (service->reachable == before)
         return;
     if (service->reachable == FC_REACHABLE_NO)
@@ -129,12 +129,12 @@ static void check_feeds(struct fc_peer_reports *reports)
     finish_scan(&forked, FC_CONDITION_FEED_FORKED, &reports->forked_feeds);
 }
 
-void fc_peer_reports_run(struct fc_peer_reports *reports, uint64_t now_us)
+void fc_peer_reports_run(struct fc_peer_reports *reports, uint64_t checkpoint_ms, uint64_t now_us)
 {
     if (now_us < reports->next_us)
         return;
     reports->next_us = now_us + RUN_US;
-    check_reachability(reports, now_us);
+    check_reachability(reports, checkpoint_ms, now_us);
     check_replaced_links(reports, now_us);
     check_feeds(reports);
 }

@@ -17,6 +17,7 @@ struct fc_peer_reports {        /* set the first two members, and zero the other
 };
 
 void fc_peer_reports_finish(struct fc_peer_reports *reports);
-void fc_peer_reports_run(struct fc_peer_reports *reports, uint64_t now_us);
+/* `checkpoint_ms` is the shortest interval between checkpoints. */
+void fc_peer_reports_run(struct fc_peer_reports *reports, uint64_t checkpoint_ms, uint64_t now_us);
 
 #endif

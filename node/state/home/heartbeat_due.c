@@ -6,8 +6,8 @@
  * 1. Nothing has been signed since the feed key was replaced. Peers then lack the whole feed.
  *
  * 2. The last head names a certificate (`feed->certificate`) that is no longer in force, although
- * the current one is. This happens when a change of charter drops a renewal. Nodes that run
- * fedcat's first release reject such a head. */
+ * the current one is. This happens when a change of charter drops a renewal. The feed
+ * has no proofs until then. */
 static bool needs_new_head(const struct fc_ledger *ledger, const struct fc_held *certificate,
                            const struct fc_feed *feed)
 {

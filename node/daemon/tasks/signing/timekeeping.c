@@ -96,7 +96,6 @@ static struct fc_gate_config gate_config(const struct fc_service *service,
 {
     const uint32_t alone_seconds = config->sign_alone_after_seconds;
     return (struct fc_gate_config){
-        .checkpoint_ms = config->checkpoint_seconds * 1000ULL,
         .alone_after_us =
             alone_seconds == FC_CONFIG_NEVER ? UINT64_MAX : alone_seconds * 1000000ULL,
         /* `restore --caught-up` is the operator's word that there is nobody to ask. */

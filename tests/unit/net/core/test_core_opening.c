@@ -92,7 +92,7 @@ static void a_hello_that_does_not_fit_ends_it(void **state)
                                          FC_GOODBYE_FEDERATION, FC_GOODBYE_KEY,
                                          FC_GOODBYE_PROTOCOL};
         if (i == 0)
-            hello.hello.version_min = hello.hello.version_max = FC_WIRE_VERSION_CLOCK + 1;
+            hello.hello.version_min = hello.hello.version_max = FC_WIRE_VERSION + 1;
         if (i == 1)
             hello.hello.version_min = hello.hello.version_max = FC_WIRE_VERSION - 1;
         if (i == 2)
@@ -106,6 +106,37 @@ static void a_hello_that_does_not_fit_ends_it(void **state)
         expect_goodbye(&scene.node, 7, codes[i]);
         end(&scene);
     }
+}
+
+static bool has_logged(const struct core_node *node, const char *text)
+{
+    for (size_t i = 0; i < node->effects.count; i++)
+        if (node->effects.list[i].kind == FC_EFFECT_LOG &&
+            fc_span_contains(node->effects.list[i].bytes, text))
+            return true;
+    return false;
+}
+
+static void an_older_version_is_refused_with_the_remedy(void **state)
+{
+    (void)state;
+    struct scene scene;
+    begin(&scene, true);
+    struct fc_wire hello = core_node_hello(&scene.fed, &scene.peer);
+    hello.hello.version_min = 1;
+    hello.hello.version_max = 2;
+    core_node_link_up(&scene.node, 7, &scene.peer.node.pub, true);
+    core_node_hear(&scene.node, 7, &hello);
+    assert_true(has_logged(&scene.node, "upgrade fedcat"));
+    expect_goodbye(&scene.node, 7, FC_GOODBYE_PROTOCOL);
+
+    /* A peer that is dialled refuses first, in its own words. */
+    const struct fc_wire refusal = {.kind = FC_WIRE_GOODBYE,
+                                    .goodbye = {FC_GOODBYE_PROTOCOL, fc_span_str("no")}};
+    core_node_link_up(&scene.node, 8, &scene.peer.node.pub, false);
+    core_node_hear(&scene.node, 8, &refusal);
+    assert_true(has_logged(&scene.node, "upgrade fedcat"));
+    end(&scene);
 }
 
 static void nothing_is_answered_before_it_is_open(void **state)
@@ -220,6 +251,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(who_dialled_speaks_first),
+        cmocka_unit_test(an_older_version_is_refused_with_the_remedy),
         cmocka_unit_test(a_hello_that_does_not_fit_ends_it),
         cmocka_unit_test(nothing_is_answered_before_it_is_open),
         cmocka_unit_test(strangers_are_shown_out),

@@ -24,11 +24,10 @@ static constexpr int64_t day_ms = 86400000;
 static struct {
     struct fc_world *world;
     struct fc_gate gate; /* of paris */
-    bool are_peers_released, is_oslo_unreachable;
+    bool is_oslo_unreachable;
     unsigned clock_messages;
 } all;
 
-/* Release 0.5 speaks versions 1 and 2 of the protocol. */
 static bool watch_message(void *ctx, uint32_t from, uint32_t to, struct fc_buf *message)
 {
     struct fc_wire wire;
@@ -38,10 +37,6 @@ static bool watch_message(void *ctx, uint32_t from, uint32_t to, struct fc_buf *
     if (fc_wire_decode(fc_buf_span(message), &wire) != FC_OK)
         return true;
     all.clock_messages += wire.kind == FC_WIRE_CLOCK;
-    if (wire.kind == FC_WIRE_HELLO && all.are_peers_released) {
-        wire.hello.version_max = 2;
-        fc_test_replace(message, &wire);
-    }
     return true;
 }
 
@@ -127,7 +122,7 @@ static int destroy_world(void **state)
     fc_world_destroy(all.world);
     all.world = nullptr;
     all.gate = (struct fc_gate){};
-    all.are_peers_released = all.is_oslo_unreachable = false;
+    all.is_oslo_unreachable = false;
     all.clock_messages = 0;
     return 0;
 }
@@ -425,38 +420,6 @@ static void a_lone_node_waits_only_after_a_jump_or_a_days_downtime(void **state)
     }
 }
 
-static void released_peers_confirm_the_time_by_their_signatures(void **state)
-{
-    (void)state;
-    all.are_peers_released = true;
-    open_among(3);
-    for (uint32_t node = BERLIN; node <= OSLO; node++)
-        assert_int_equal(fc_world_checkpoint(all.world, node), FC_OK);
-    run(second_us);
-
-    restart(day_ms);
-    run(minute_us);
-    assert_int_equal(gate_state(), FC_GATE_UNCONFIRMED);
-    assert_date_is_true();
-    /* They sign nothing more, so they may have been down for a day. */
-    run(14 * minute_us);
-    assert_int_equal(gate_state(), FC_GATE_OPEN);
-    assert_int_equal(all.clock_messages, 0);
-}
-
-static void the_next_checkpoint_of_a_released_peer_is_its_vote(void **state)
-{
-    (void)state;
-    all.are_peers_released = true;
-    open_among(2);
-    restart(day_ms);
-    run(minute_us);
-    assert_int_equal(fc_world_checkpoint(all.world, BERLIN), FC_OK);
-    run(20 * minute_us);
-    assert_int_equal(gate_state(), FC_GATE_CLOCK_AHEAD);
-    assert_date_is_true();
-}
-
 static void a_clone_closes_the_gate_for_an_hour(void **state)
 {
     (void)state;
@@ -507,10 +470,8 @@ int main(void)
         TEST(the_wait_for_harvests_survives_restarts),
         TEST(a_new_checkpoint_counts_as_hearing_its_operator),
         TEST(a_confirmation_counts_as_a_completed_wait),
-        TEST(the_next_checkpoint_of_a_released_peer_is_its_vote),
         TEST(the_owner_overrides_a_sole_peer_until_the_next_jump),
         TEST(a_lone_node_waits_only_after_a_jump_or_a_days_downtime),
-        TEST(released_peers_confirm_the_time_by_their_signatures),
         TEST(a_clone_closes_the_gate_for_an_hour),
         TEST(a_future_head_closes_only_its_own_feed),
     };

@@ -21,8 +21,7 @@ enum { BATCH = 200, ENTRIES = 8 * BATCH, LEN = 6000 };
 struct scene {
     struct fc_world *world;
     uint64_t rng;
-    bool old;                                 /* paris speaks version 1 alone */
-    bool loses;                               /* and its second block */
+    bool loses;                               /* paris loses its second block */
     uint32_t blocks, wholes, rests, goodbyes; /* between berlin and the others, of the large feed */
     uint64_t bytes;                           /* of those blocks */
     uint64_t id;                              /* that it was last asked for by */
@@ -49,9 +48,7 @@ static bool watch(void *ctx, uint32_t from, uint32_t to, struct fc_buf *message)
     assert_int_equal(fc_wire_decode(fc_buf_span(message), &wire), FC_OK);
     if (from == BERLIN)
         note_question(scene, &wire);
-    if (wire.kind == FC_WIRE_HELLO && from == PARIS && scene->old) {
-        wire.hello.version_max = FC_WIRE_VERSION;
-    } else if (wire.kind == FC_WIRE_BLOCK && to == BERLIN && wire.block.id == scene->id) {
+    if (wire.kind == FC_WIRE_BLOCK && to == BERLIN && wire.block.id == scene->id) {
         scene->bytes += message->len;
         if (++scene->blocks == 2 && scene->loses)
             wire.block.items = wire.block.frames = (struct fc_span){};
@@ -96,7 +93,7 @@ static void run_until(struct scene *scene, uint64_t entries)
 }
 
 /* Paris has a large feed, rome has it too and is out of reach, and berlin has got a quarter. */
-static struct scene *begin(void **state, bool old, bool loses)
+static struct scene *begin(void **state, bool loses)
 {
     struct scene *scene = *state = calloc(1, sizeof *scene);
     assert_non_null(scene);
@@ -105,7 +102,7 @@ static struct scene *begin(void **state, bool old, bool loses)
         .ctx = scene,
         .tamper = watch,
         .links = {.bandwidth_bps = 40000000, .silence_us = FC_SECOND_US}};
-    *scene = (struct scene){.rng = 1, .old = old, .loses = loses};
+    *scene = (struct scene){.rng = 1, .loses = loses};
     assert_int_equal(fc_world_create(&config, &scene->world), FC_OK);
     fc_world_admit(scene->world, fc_world_add(scene->world, "paris", FC_WORLD_NONE, false), PARIS);
     fc_world_admit(scene->world, fc_world_add(scene->world, "rome", PARIS, false), PARIS);
@@ -139,7 +136,7 @@ static int tear_down(void **state)
 
 static void it_goes_on_each_time(void **state)
 {
-    struct scene *scene = begin(state, false, false);
+    struct scene *scene = begin(state, false);
     for (uint32_t i = 0; i < 2; i++) {
         fc_world_cut(scene->world, PARIS, BERLIN);
         run_until(scene, (2 + i) * ENTRIES / 4);
@@ -151,7 +148,7 @@ static void it_goes_on_each_time(void **state)
 
 static void another_peer_sends_the_rest(void **state)
 {
-    struct scene *scene = begin(state, false, false);
+    struct scene *scene = begin(state, false);
     fc_world_crash(scene->world, PARIS);
     fc_world_heal(scene->world);
     scene->bytes = 0;
@@ -161,7 +158,7 @@ static void another_peer_sends_the_rest(void **state)
 
 static void what_changed_meanwhile_follows(void **state)
 {
-    struct scene *scene = begin(state, false, false);
+    struct scene *scene = begin(state, false);
     char key[24];
     fc_world_group(scene->world, BERLIN, 2);
     fc_world_cut(scene->world, PARIS, BERLIN);
@@ -176,17 +173,9 @@ static void what_changed_meanwhile_follows(void **state)
     assert_int_equal(rows(scene), ENTRIES + 50 - 30);
 }
 
-static void an_older_peer_is_asked_for_all(void **state)
-{
-    struct scene *scene = begin(state, true, false);
-    fc_world_crash(scene->world, ROME);
-    fc_world_cut(scene->world, PARIS, BERLIN);
-    end_well(scene, 2, 0);
-}
-
 static void a_wrong_beginning_is_not_held_against_who_sent_the_rest(void **state)
 {
-    struct scene *scene = begin(state, false, true);
+    struct scene *scene = begin(state, true);
     fc_world_crash(scene->world, PARIS);
     fc_world_heal(scene->world);
     end_well(scene, 2, 1);
@@ -194,7 +183,7 @@ static void a_wrong_beginning_is_not_held_against_who_sent_the_rest(void **state
 
 static void another_incarnation_comes_whole(void **state)
 {
-    struct scene *scene = begin(state, false, false);
+    struct scene *scene = begin(state, false);
     fc_world_crash(scene->world, ROME);
     fc_world_group(scene->world, BERLIN, 2);
     fc_world_cut(scene->world, PARIS, BERLIN);
@@ -206,7 +195,7 @@ static void another_incarnation_comes_whole(void **state)
 
 static void it_is_not_kept_for_ever(void **state)
 {
-    struct scene *scene = begin(state, false, false);
+    struct scene *scene = begin(state, false);
     fc_world_group(scene->world, BERLIN, 2);
     fc_world_cut(scene->world, PARIS, BERLIN);
     fc_world_run(scene->world, (FC_PAUSED_S - 60) * (uint64_t)FC_SECOND_US);
@@ -237,7 +226,7 @@ static enum fc_err feed_at_berlin(const struct scene *scene, struct fc_feed *fee
 
 static void resumes_after_each_restart_and_shows_nothing_before(void **state)
 {
-    struct scene *scene = begin(state, false, false);
+    struct scene *scene = begin(state, false);
     struct fc_feed feed;
     for (uint32_t i = 0; i < 2; i++) {
         restart(scene);
@@ -254,7 +243,7 @@ static void resumes_after_each_restart_and_shows_nothing_before(void **state)
 
 static void resumes_a_changed_feed_from_another_peer_after_a_restart(void **state)
 {
-    struct scene *scene = begin(state, false, false);
+    struct scene *scene = begin(state, false);
     char key[24];
     fc_world_crash(scene->world, BERLIN);
     publish(scene, ENTRIES - 20, 40);
@@ -272,17 +261,9 @@ static void resumes_a_changed_feed_from_another_peer_after_a_restart(void **stat
     assert_int_equal(rows(scene), ENTRIES + 20 - 30);
 }
 
-static void a_peer_that_can_resume_is_preferred_after_a_restart(void **state)
-{
-    struct scene *scene = begin(state, true, false);
-    restart(scene);
-    fc_world_heal(scene->world);
-    end_well(scene, 1, 1);
-}
-
 static void a_takedown_reaches_rows_staged_before_a_restart(void **state)
 {
-    struct scene *scene = begin(state, false, false);
+    struct scene *scene = begin(state, false);
     struct fc_kv_stat stat;
     isolate(scene);
     restart(scene);
@@ -294,27 +275,9 @@ static void a_takedown_reaches_rows_staged_before_a_restart(void **state)
     assert_int_equal(stat.rows[FC_TABLE_CONTENT], ENTRIES - 1);
 }
 
-/* The root does not cover the stored contents, so it would not reveal the loss. */
-static void rows_that_an_older_release_began_to_purge_are_not_resumed(void **state)
-{
-    struct scene *scene = begin(state, false, false);
-    struct fc_txn *txn;
-    assert_int_equal(fc_kv_begin(fc_replica_kv(fc_world_replica(scene->world, BERLIN)), true, &txn),
-                     FC_OK);
-    struct fc_kv_scan scan = fc_kv_scan(txn, FC_TABLE_CONTENT, (struct fc_span){});
-    assert_true(fc_kv_scan_next(&scan));
-    fc_kv_scan_del(&scan);
-    assert_int_equal(fc_kv_scan_end(&scan), FC_OK);
-    assert_int_equal(fc_kv_commit(txn), FC_OK);
-    restart(scene);
-    fc_world_heal(scene->world);
-    end_well(scene, 2, 0);
-    assert_int_equal(rows(scene), ENTRIES);
-}
-
 static void a_restored_sync_expires(void **state)
 {
-    struct scene *scene = begin(state, false, false);
+    struct scene *scene = begin(state, false);
     isolate(scene);
     restart(scene);
     fc_world_run(scene->world, (FC_PAUSED_S - 60) * (uint64_t)FC_SECOND_US);
@@ -325,7 +288,7 @@ static void a_restored_sync_expires(void **state)
 
 static void restarts_do_not_keep_staged_rows_for_ever(void **state)
 {
-    struct scene *scene = begin(state, false, false);
+    struct scene *scene = begin(state, false);
     isolate(scene);
     for (uint32_t i = 0; i <= FC_LOAD_STARTS_MAX; i++) {
         assert_true(rows(scene) >= ENTRIES / 4);
@@ -352,7 +315,7 @@ static void assert_partly_received(const struct scene *scene)
 
 static void progress_counts_staged_entries_and_each_feed_once(void **state)
 {
-    struct scene *scene = begin(state, false, false);
+    struct scene *scene = begin(state, false);
     assert_partly_received(scene);
     fc_world_group(scene->world, ROME, 0);
     restart(scene);
@@ -374,7 +337,6 @@ int main(void)
         cmocka_unit_test_teardown(it_goes_on_each_time, tear_down),
         cmocka_unit_test_teardown(another_peer_sends_the_rest, tear_down),
         cmocka_unit_test_teardown(what_changed_meanwhile_follows, tear_down),
-        cmocka_unit_test_teardown(an_older_peer_is_asked_for_all, tear_down),
         cmocka_unit_test_teardown(a_wrong_beginning_is_not_held_against_who_sent_the_rest,
                                   tear_down),
         cmocka_unit_test_teardown(another_incarnation_comes_whole, tear_down),
@@ -382,10 +344,7 @@ int main(void)
         cmocka_unit_test_teardown(resumes_after_each_restart_and_shows_nothing_before, tear_down),
         cmocka_unit_test_teardown(resumes_a_changed_feed_from_another_peer_after_a_restart,
                                   tear_down),
-        cmocka_unit_test_teardown(a_peer_that_can_resume_is_preferred_after_a_restart, tear_down),
         cmocka_unit_test_teardown(a_takedown_reaches_rows_staged_before_a_restart, tear_down),
-        cmocka_unit_test_teardown(rows_that_an_older_release_began_to_purge_are_not_resumed,
-                                  tear_down),
         cmocka_unit_test_teardown(a_restored_sync_expires, tear_down),
         cmocka_unit_test_teardown(restarts_do_not_keep_staged_rows_for_ever, tear_down),
     };

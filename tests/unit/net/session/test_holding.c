@@ -135,7 +135,7 @@ static void a_contested_head_is_one_for_all(void **state)
     fc_test_federation_finish(&fed);
 }
 
-/* A node of the first release may hold it for good, where there was a freeze before the removal. */
+/* A peer that has not heard of the removal still holds it. */
 static void a_removed_feed_is_not_lacking(void **state)
 {
     (void)state;

@@ -55,7 +55,7 @@ static void a_feed_borrows_the_nearest_tree_until_it_is_busy(void **state)
         tree_publish(FEED, version);
     assert_pushes(FC_TREE_BORROWS, 0, FC_TREE_BORROWS);
     assert_int_equal(fc_tree_lender_of(tree.peers[0].tag), short_id(NEAREST));
-    assert_true(tree.peers[0].tag & FC_TREE_TAG_WANTED); /* released nodes read no tree into it */
+    assert_true(tree.peers[0].tag & FC_TREE_TAG_WANTED);
     tree_publish(FEED, FC_TREE_BORROWS + 1);
     assert_int_equal(tree.peers[1].tag, 1 | FC_TREE_TAG_FLOOD);
 }
