@@ -77,10 +77,9 @@ static void update_schedule(struct fc_erasure_pass *pass, struct fc_erasure *era
 static void heed_gate(struct fc_erasure_pass *pass)
 {
     struct fc_signing_report report;
-    if (fc_client_signing(pass->client, false, &report) != FC_OK)
-        return; /* an earlier release runs the node */
-    pass->keeps_expired = report.state != FC_GATE_OPEN;
-    if (!report.allows_local)
+    const bool is_known = fc_client_signing(pass->client, false, &report) == FC_OK;
+    pass->keeps_expired = !is_known || report.state != FC_GATE_OPEN;
+    if (!is_known || !report.allows_local)
         pass->keep_after_ms = 0;
 }
 

@@ -1,7 +1,7 @@
 /* Writes the summaries of runs as one CSV table, with a row for each run.
  *
- * The fixed columns come first. Those of release 0.4 keep their places, and newer measures follow
- * them. The remaining columns depend on the runs: one for each scenario key that was varied, and
+ * The fixed columns come first. They keep their places, so add new measures after them.
+ * The remaining columns depend on the runs: one for each scenario key that was varied, and
  * one for each measure of a protocol module or a class of nodes. The caller therefore adds the
  * columns of all runs before it writes the header. */
 #ifndef FC_SIM_RESULTS_SUMMARY_CSV_H

@@ -10,7 +10,7 @@
 #include "store/core/replica/replica.h"
 
 /* Whether anything was removed since the last pass. Survives restarts and reads nothing. Also true
- * for a store that never had a pass, or that an older release has changed since. */
+ * for a store that never had a pass. */
 bool fc_scrub_needed(const struct fc_replica *replica);
 
 /* Checks the file's pages and runs a whole pass, needed or not. Returns FC_E_FULL if there is no

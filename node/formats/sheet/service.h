@@ -61,7 +61,7 @@ void fc_sheet_add_text(struct fc_sheet_model *model, struct fc_sheet_node *node,
                        const char *predicate, const char *text);
 
 /* Appends a word that no code list knows. Text that a lookup would still accept needs it, because
- * lookups ignore signs, at least on nodes of earlier releases. */
+ * lookups ignore signs. */
 const char *fc_sheet_mark_unclear(struct fc_sheet_model *model, const char *text);
 
 /* -- price_units.c ----------------------------------------------------------------------------- */

@@ -1,5 +1,4 @@
-/* The settings of a source that is a price list, in the file mapping.json in its folder. They are
- * not in source.json, because release 0.5 would drop them whenever it writes that file. */
+/* The settings of a source that is a price list, in the file mapping.json in its folder. */
 #ifndef FC_NODE_STATE_SOURCES_LIST_SETTINGS_H
 #define FC_NODE_STATE_SOURCES_LIST_SETTINGS_H
 

@@ -163,9 +163,7 @@ static enum fc_err count_sources(const struct fc_home *home, size_t *count)
     return err;
 }
 
-/* A source with a group is stored with this kind, and its real kind in the member "restricted".
- * Earlier releases, which know no groups, then refuse to harvest it, and keep the kind when they
- * rewrite the file. */
+/* A source with a group is stored with this kind, and its real kind in the member "restricted". */
 static const char restricted_kind[] = "restricted";
 
 static void write_kind(struct fc_json *json, const struct fc_source *source)
@@ -243,10 +241,7 @@ enum fc_err fc_source_write(const struct fc_home *home, const struct fc_source *
     fc_json_bool(json, "any_address", source->any_address);
     fc_json_bool(json, "provider_added", source->provider_added);
     fc_json_bool(json, "publishes_marked_rows", source->publishes_marked_rows);
-    /* Earlier releases publish everything that "token_file" gives access to. If that is not wanted,
-     * store the path under a name that they do not read. */
-    bool filtered = source->access == FC_SOURCE_FILTERED || source->access == FC_SOURCE_RESTRICTED;
-    fc_json_text(json, filtered ? "private_token_file" : "token_file", source->token_file);
+    fc_json_text(json, "private_token_file", source->token_file);
     fc_json_text(json, "login", source->login);
     fc_json_text(json, "url_key", source->url_key);
     fc_json_text(json, "exposed_url", source->exposure.url);

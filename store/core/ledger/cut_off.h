@@ -11,9 +11,8 @@
  * the owner signs a descriptor for each and a cut-off, all with the same time. A peer goes on
  * honouring the old key until it has all three.
  *
- * A cut-off is encoded as a descriptor that retires a node that cannot exist. Earlier releases
- * therefore store and forward it without effect, and no later descriptor replaces it by
- * accident. */
+ * A cut-off is encoded as a descriptor that retires a node that cannot exist, so no later
+ * descriptor replaces it by accident. */
 #ifndef FC_STORE_CORE_LEDGER_CUT_OFF_H
 #define FC_STORE_CORE_LEDGER_CUT_OFF_H
 

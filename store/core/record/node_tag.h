@@ -1,7 +1,5 @@
 /* A node announces its release and its privacy setting in a tag at the end of the region field of
- * its descriptor: "[fedcat RELEASE; private: SETTING]" (protocol.md, "Private federations"). The
- * first releases do not know the tag. They treat it as part of the region, and drop it when they
- * sign their own descriptor again. */
+ * its descriptor: "[fedcat RELEASE; private: SETTING]" (protocol.md, "Private federations"). */
 #ifndef FC_STORE_CORE_RECORD_NODE_TAG_H
 #define FC_STORE_CORE_RECORD_NODE_TAG_H
 

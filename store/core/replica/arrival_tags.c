@@ -1,4 +1,4 @@
-/* The tags are one row of table META, which earlier releases ignore. It is an array of `struct
+/* The tags are one row of table META. It is an array of `struct
  * stored_tag`, ordered by index. */
 #include "store/core/replica/arrival_tags.h"
 

@@ -32,8 +32,7 @@ enum fc_err fc_arrival_tag_store(struct fc_replica *replica, uint64_t index);
 enum fc_err fc_arrival_tag_at(struct fc_replica *replica, uint64_t index, uint32_t *tag);
 
 /* Gets the epoch combined with the tag at `index`, for positions whose format has no space for a
- * tag. With the tag 0 it is the plain epoch. Releases up to 0.5 take any other for the epoch of
- * another log. Returns the store's errors. */
+ * tag. With the tag 0 it is the plain epoch. Returns the store's errors. */
 enum fc_err fc_arrival_tagged_epoch(struct fc_replica *replica, uint64_t index,
                                     uint64_t *tagged_epoch);
 

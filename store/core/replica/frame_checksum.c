@@ -1,22 +1,16 @@
 #include "store/core/replica/frame_checksum.h"
 
-#include "store/core/record/restricted.h"
 #include "store/util/quick_hash.h"
 
 struct fc_frame_checksum fc_frame_checksum_of(const struct fc_entry *entry, struct fc_span frame)
 {
-    struct fc_frame_checksum checksum = {};
-    /* Releases 0.3 to 0.6 would overlook a restricted entry whose row has a value. */
-    if (fc_restricted_is(entry->key))
-        return checksum;
-
+    struct fc_frame_checksum checksum = {.len = sizeof checksum.bytes};
     /* The size, commitment and salt are sent with the frame, so damage to them counts too. The salt
      * is erased with the document, after which the checksum cannot confirm a guess at it. */
     uint64_t hash =
         fc_quick_hash(entry->size, fc_span(entry->commitment.b, sizeof entry->commitment.b));
     hash = fc_quick_hash(hash, fc_span(entry->salt, sizeof entry->salt));
     fc_put_be64(checksum.bytes, fc_quick_hash(hash, frame));
-    checksum.len = sizeof checksum.bytes;
     return checksum;
 }
 

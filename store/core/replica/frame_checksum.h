@@ -3,7 +3,7 @@
  * hashing it.
  *
  * The checksum is taken when a verified document is stored. It is the value of the entry's row in
- * FC_TABLE_BYVER, which every release deletes together with the entry. It only ever saves work: if
+ * FC_TABLE_BYVER. It only ever saves work: if
  * it is absent or differs, the commitment decides. */
 #ifndef FC_STORE_CORE_REPLICA_FRAME_CHECKSUM_H
 #define FC_STORE_CORE_REPLICA_FRAME_CHECKSUM_H

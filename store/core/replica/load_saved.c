@@ -2,7 +2,6 @@
 
 #include <assert.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "store/core/replica/load_priv.h"
 #include "store/util/field_table.h"
@@ -13,10 +12,6 @@ struct saved_row {
     /* The version at which the transfer began (`since`, 0 if the load was never saved), the key
      * hash `after` which it continues, and the number of `starts` without progress. */
     struct fc_load_saved at;
-    /* The key hash of the first staged document. An older release may have begun to purge the
-     * generation, and it deletes this row before any other. So the staged rows are complete as long
-     * as this one is there. */
-    struct fc_hash first_content;
 };
 
 #define UINT(member, max) FC_MEMBER_OF(FC_MEMBER_UINT, struct saved_row, member, max)
@@ -28,21 +23,7 @@ static const struct fc_member members[] = {HASH(feed.participant),
                                            UINT(at.since, UINT64_MAX),
                                            HASH(at.after),
                                            UINT(at.starts, FC_LOAD_STARTS_MAX),
-                                           HASH(first_content),
                                            {0}};
-
-/* Sets `key_hash` to zero if the generation has no contents. */
-static enum fc_err first_content(struct fc_txn *txn, uint32_t generation, struct fc_hash *key_hash)
-{
-    *key_hash = (struct fc_hash){{0}};
-    struct fc_entry_key from = fc_entry_key(generation, key_hash);
-    struct fc_kv_scan scan =
-        /* The first four bytes of a key are the generation, and the scan stays within it. */
-        fc_kv_scan_from(txn, FC_TABLE_CONTENT, fc_span(from.b, sizeof from.b), 4);
-    if (fc_kv_scan_next(&scan) && scan.key.len == sizeof from.b)
-        memcpy(key_hash->b, scan.key.data + 4, sizeof key_hash->b);
-    return fc_kv_scan_end(&scan);
-}
 
 /* -- saving ------------------------------------------------------------------------------------ */
 
@@ -65,9 +46,6 @@ static enum fc_err write_progress(struct fc_load *load)
 {
     struct fc_replica *replica = load->replica;
     struct saved_row row = {.feed = load->row.feed, .at = load->saved};
-    enum fc_err err = first_content(replica->txn, row.feed.generation, &row.first_content);
-    if (err != FC_OK)
-        return err;
     fc_buf_clear(&replica->row);
     fc_fields_pack(&replica->row, members, &row);
     if (replica->row.failed)
@@ -121,22 +99,18 @@ static bool is_loading(const struct fc_replica *replica, const struct fc_hash *p
     return false;
 }
 
-/* Decodes the progress saved in a drop mark. Returns FC_E_MISSING if the load cannot be resumed:
- * the mark is invalid, the load has restarted too often without progress, the feed has another
- * load, or the staged rows are missing. */
-static enum fc_err read_progress(struct fc_replica *replica, uint32_t generation,
-                                 struct fc_span annotation, struct saved_row *row)
+/* Decodes the progress saved in a drop mark. Returns false if the load cannot be resumed:
+ * the mark is invalid, the load has restarted too often without progress, or the feed has another
+ * load. */
+static bool read_progress(struct fc_replica *replica, uint32_t generation,
+                          struct fc_span annotation, struct saved_row *row)
 {
     struct fc_unpack in;
-    struct fc_hash first;
     *row = (struct saved_row){.feed.generation = generation};
     fc_unpack_init(&in, annotation);
     fc_fields_unpack(&in, members, row);
-    if (fc_unpack_end(&in) != FC_OK || row->at.since == 0 || row->at.starts == FC_LOAD_STARTS_MAX ||
-        fc_hash_is_zero(&row->first_content) || is_loading(replica, &row->feed.participant))
-        return FC_E_MISSING;
-    enum fc_err err = first_content(replica->txn, generation, &first);
-    return err == FC_OK && !fc_hash_eq(&first, &row->first_content) ? FC_E_MISSING : err;
+    return fc_unpack_end(&in) == FC_OK && row->at.since != 0 &&
+           row->at.starts != FC_LOAD_STARTS_MAX && !is_loading(replica, &row->feed.participant);
 }
 
 /* Recreates a load from its saved progress. If it cannot be resumed, arranges for the next commit
@@ -145,13 +119,10 @@ static enum fc_err restore_load(struct fc_replica *replica, uint32_t generation,
                                 struct fc_span annotation)
 {
     struct saved_row row;
-    enum fc_err err = read_progress(replica, generation, annotation, &row);
-    if (err == FC_E_MISSING) {
+    if (!read_progress(replica, generation, annotation, &row)) {
         replica->saved_load_ended = true;
         return FC_OK;
     }
-    if (err != FC_OK)
-        return err;
 
     struct fc_load *load = malloc(sizeof *load);
     if (!load)
@@ -203,13 +174,6 @@ enum fc_err fc_load_take_restored(struct fc_replica *replica, struct fc_restored
     assert(replica->txn);
     load->touched = true;
     load->saved.starts++;
-    /* Apply the current takedowns to the staged rows. An older release may have accepted or lifted
-     * one without doing so. */
-    enum fc_err err = fc_replica_contents_settle(replica, &load->row);
-    if (err != FC_OK) {
-        fc_load_abort(load);
-        return err;
-    }
     load->restored = false;
     *out = (struct fc_restored_load){load, load->row.feed.participant, load->saved.since};
     return FC_OK;

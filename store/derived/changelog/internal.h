@@ -1,5 +1,5 @@
 /* Changelog internals. The rows are in table LOCAL, which holds this node's private data. Their
- * keys start with 'A', which older releases do not use, and a letter for the kind of row:
+ * keys start with 'A' and a letter for the kind of row:
  *
  * 'm' -> the state of the log (struct fc_activity_mark)
  * 'f' participant -> how far its feed is logged

@@ -131,8 +131,8 @@ static enum fc_err require_listed(struct label_check *check,
 }
 
 /* Applies require_listed to each linked entry that adds statements to the offer. The job's
- * supplement lists the linked entries. Secondary ones are exempt, because release 0.5 does not
- * follow their links and would attest more. */
+ * supplement lists the linked entries. Secondary ones are exempt, because they can only reveal
+ * further sites, parties or laws. */
 static enum fc_err require_linked_listed(struct label_check *check)
 {
     struct fc_attester *attester = check->attester;

@@ -12,7 +12,7 @@
  * The store may also defer commits: it keeps their rows in memory (overlay.h) and later writes the
  * whole batch to its file as one commit.
  *
- * The store's file carries a mark while the journal exists. It makes older programs refuse the
+ * The store's file carries a mark while the journal exists. It makes LMDB's own tools refuse the
  * store, and tells recovery whether missing records mean damage.
  *
  * Only the store's writer may use the journal. Functions that return an int return 0, an errno

@@ -17,10 +17,7 @@
  *
  * commit number + 256 * part number + (commit number - base's number)
  *
- * This exceeds the commit number, which tells a part from an ordinary record. The part number has
- * no field of its own because fedcat 0.2 must still recognise a part as a record. That version
- * deletes a journal in which it finds no record. If it finds one, it goes on to see the mark in the
- * store's file (journal.h), and refuses the store. */
+ * This exceeds the commit number, which tells a part from an ordinary record. */
 #ifndef FC_STORE_KV_JOURNAL_RECORDS_H
 #define FC_STORE_KV_JOURNAL_RECORDS_H
 

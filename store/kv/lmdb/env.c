@@ -266,9 +266,8 @@ static enum fc_err replay_into_overlay(struct lmdb *lmdb, MDB_txn *base, struct 
 static enum fc_err open_unreplayed(struct lmdb *lmdb, const struct fc_lmdb_recovery *recovery)
 {
     MDB_txn *base = nullptr;
-    /* Undo the partial replay, by rolling the file back to its base again. The `true` keeps older
-     * releases from opening the file even while its mark is lifted. */
-    enum fc_err err = fc_lmdb_pages_return(recovery->fd, recovery->journal.base.head, true);
+    /* Undo the partial replay, by rolling the file back to its base again. */
+    enum fc_err err = fc_lmdb_pages_return(recovery->fd, recovery->journal.base.head);
     if (!err)
         err = open_base(lmdb, recovery);
     if (!err)

@@ -81,7 +81,7 @@ enum fc_err fc_lmdb_reserve_locks(const char *dir, size_t bytes)
         return FC_OK; /* the library will say why */
     bool full = fallocate(fd, FALLOC_FL_KEEP_SIZE, 0, (off_t)bytes) != 0 &&
                 (errno == ENOSPC || errno == EDQUOT);
-    /* A file that an earlier release has used has room for the first readers. */
+    /* A file that has been used before has room for the first readers. */
     full = full && fstat(fd, &file) == 0 && file.st_blocks == 0;
     close(fd);
     return full ? FC_E_FULL : FC_OK;

@@ -457,7 +457,7 @@ static enum fc_err write_meta(const struct walk *walk, const struct meta *meta)
 
 /* The other page gets the same under the number before. The library does not look at it; older
  * programs check that its last page is not 0. */
-enum fc_err fc_lmdb_pages_return(int fd, const uint8_t head[FC_LMDB_HEAD_BYTES], bool barred)
+enum fc_err fc_lmdb_pages_return(int fd, const uint8_t head[FC_LMDB_HEAD_BYTES])
 {
     struct walk walk = {.fd = fd};
     struct meta meta;
@@ -466,8 +466,6 @@ enum fc_err fc_lmdb_pages_return(int fd, const uint8_t head[FC_LMDB_HEAD_BYTES],
     if (!err)
         err = write_meta(&walk, &meta);
     meta.txn--;
-    if (barred)
-        meta.last = 0;
     return err ? err : write_meta(&walk, &meta);
 }
 

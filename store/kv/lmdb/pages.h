@@ -23,14 +23,12 @@ enum fc_err fc_lmdb_pages_head(int fd, uint64_t *number,
 /* Like fc_lmdb_pages_check, for the commit of `head`. */
 enum fc_err fc_lmdb_pages_check_head(int fd, const uint8_t head[FC_LMDB_HEAD_BYTES],
                                      enum fc_lmdb_pages_depth depth);
-/* Makes an earlier commit the last again, all of whose pages are as they were; not synced. With
- * `barred`, older programs refuse the file until its next commit even if it carries no mark, while
- * the library opens it. Also FC_E_FULL. */
-enum fc_err fc_lmdb_pages_return(int fd, const uint8_t head[FC_LMDB_HEAD_BYTES],
-                                 bool barred);
+/* Makes an earlier commit the last again, all of whose pages are as they were; not synced. Also
+ * FC_E_FULL. */
+enum fc_err fc_lmdb_pages_return(int fd, const uint8_t head[FC_LMDB_HEAD_BYTES]);
 
-/* The journal's mark is the format version in the first page. Older programs and the library refuse
- * to open a marked file; the library neither reads nor writes that field once the file is open, and
+/* The journal's mark is the format version in the first page. The library refuses
+ * to open a marked file; it neither reads nor writes that field once the file is open, and
  * its compacted copies carry no mark. */
 enum fc_err fc_lmdb_pages_marked(int fd, enum fc_journal_mark *mark);
 /* Not synced. Returns 0 or an errno. */

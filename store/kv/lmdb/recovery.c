@@ -74,11 +74,8 @@ static enum fc_err roll_back_to_base(struct fc_lmdb_recovery *recovery)
     enum fc_err err = fc_lmdb_recovery_mark(recovery);
     recovery->mark = FC_JOURNAL_NEEDED;
     recovery->replay_count = recovery->journal.intact;
-    /* If a replay follows, the mark will be lifted for a moment. The last argument keeps older
-     * releases from opening the file even then. */
     if (!err)
-        err = fc_lmdb_pages_return(recovery->fd, recovery->journal.base.head,
-                                   recovery->replay_count > 0);
+        err = fc_lmdb_pages_return(recovery->fd, recovery->journal.base.head);
     if (err)
         return err;
     return sync_data(recovery);
@@ -199,7 +196,7 @@ enum fc_err fc_lmdb_recovery_begin(struct fc_lmdb_recovery *recovery, const char
 
     /* `journal->count` is 0 if any record between the base and the last one is missing. */
     bool usable = needed && journal_covers(journal, newest.number) && journal->count > 0;
-    if (usable) /* an older program may have written over the base of an unmarked file */
+    if (usable) /* another program may have written over the base of an unmarked file */
         err = fc_lmdb_pages_check_head(recovery->fd, journal->base.head, FC_LMDB_PAGES_HEAD);
     if (err && err != FC_E_CORRUPT)
         return err;

@@ -13,7 +13,7 @@ static const struct {
 } problems[] = {FC_ATTESTATION_PROBLEM_TABLE(PROBLEM)};
 #undef PROBLEM
 
-enum { PACKED_FIELDS = 14, EXTENSION_FIELDS = 10 };
+enum { PACKED_FIELDS = 21 };
 
 const char *fc_attestation_problem_name(enum fc_attestation_problem problem)
 {
@@ -138,61 +138,30 @@ static void pack_text(struct fc_buf *out, const char *text)
     fc_pack_bin(out, fc_span_str(text ? text : ""));
 }
 
-/* The nearest problem that commands of release 0.5 know. */
-static enum fc_attestation_problem released_problem(enum fc_attestation_problem problem)
-{
-    if (problem <= FC_PROBLEM_ISSUER_UNKNOWN)
-        return problem;
-    if (problem == FC_PROBLEM_ABSENT)
-        return FC_PROBLEM_WITHDRAWN;
-    return problem == FC_PROBLEM_NOT_UNDERSTOOD ? FC_PROBLEM_NO_DIGEST : FC_PROBLEM_LIST_MISSING;
-}
-
-/* Those commands refuse further fields, but read the key only up to a zero. So the newer fields
- * follow one. */
-static void pack_key_and_extension(struct fc_buf *out, const struct fc_attestation *attestation)
-{
-    struct fc_buf field = {};
-    if (attestation->caveats == 0 && attestation->problem <= FC_PROBLEM_ISSUER_UNKNOWN &&
-        !attestation->mirror.url && attestation->issuer_expires_ms == 0 &&
-        attestation->issuer_silent_ms == 0) {
-        pack_text(out, attestation->key);
-        return;
-    }
-    fc_buf_append(&field, attestation->key, strlen(attestation->key) + 1);
-    fc_pack_array(&field, EXTENSION_FIELDS);
-    fc_pack_uint(&field, attestation->caveats);
-    fc_pack_uint(&field, attestation->problem);
-    fc_pack_uint(&field, attestation->from_ms);
-    fc_pack_uint(&field, attestation->until_ms);
-    fc_pack_uint(&field, attestation->issuer_expires_ms);
-    fc_pack_uint(&field, attestation->issuer_silent_ms);
-    pack_text(&field, attestation->mirror.url);
-    pack_text(&field, attestation->mirror.keeper);
-    fc_pack_uint(&field, attestation->mirror.checked_ms);
-    fc_pack_uint(&field, attestation->mirror.until_ms);
-    fc_pack_bin(out, fc_buf_span(&field));
-    out->failed |= field.failed;
-    fc_buf_finish(&field);
-}
-
 void fc_attestation_pack(const struct fc_attestation *attestation, struct fc_buf *out)
 {
     fc_pack_array(out, PACKED_FIELDS);
     fc_pack_uint(out, attestation->kind);
-    fc_pack_uint(out, released_problem(attestation->problem));
+    fc_pack_uint(out, attestation->problem);
     pack_text(out, attestation->detail);
     pack_text(out, attestation->scheme ? attestation->scheme->code : nullptr);
     pack_text(out, attestation->issuer);
     pack_text(out, attestation->issuer_name);
-    fc_pack_uint(out, fc_attestation_start_ms(attestation));
-    fc_pack_uint(out, fc_attestation_end_ms(attestation));
+    fc_pack_uint(out, attestation->from_ms);
+    fc_pack_uint(out, attestation->until_ms);
     fc_pack_uint(out, attestation->list_ms);
     pack_text(out, attestation->service);
     pack_text(out, attestation->scope);
     fc_pack_uint(out, attestation->edited);
     fc_pack_bin(out, fc_span(attestation->participant.b, sizeof attestation->participant.b));
-    pack_key_and_extension(out, attestation);
+    pack_text(out, attestation->key);
+    fc_pack_uint(out, attestation->caveats);
+    fc_pack_uint(out, attestation->issuer_expires_ms);
+    fc_pack_uint(out, attestation->issuer_silent_ms);
+    pack_text(out, attestation->mirror.url);
+    pack_text(out, attestation->mirror.keeper);
+    fc_pack_uint(out, attestation->mirror.checked_ms);
+    fc_pack_uint(out, attestation->mirror.until_ms);
 }
 
 static const char *unpack_text(struct fc_unpack *in, struct fc_arena *arena)
@@ -202,38 +171,6 @@ static const char *unpack_text(struct fc_unpack *in, struct fc_arena *arena)
     if (text.len > 0 && !copy)
         fc_unpack_fail(in, FC_E_NOMEM);
     return copy;
-}
-
-static enum fc_err unpack_extension(struct fc_span bytes, struct fc_arena *arena,
-                                    struct fc_attestation *out)
-{
-    struct fc_unpack in;
-    fc_unpack_init(&in, bytes);
-    fc_unpack_array(&in, EXTENSION_FIELDS, EXTENSION_FIELDS);
-    out->caveats = (uint8_t)fc_unpack_uint(&in, UINT8_MAX);
-    out->problem = (enum fc_attestation_problem)fc_unpack_uint(&in, FC_ATTESTATION_PROBLEMS - 1);
-    out->from_ms = fc_unpack_uint(&in, UINT64_MAX);
-    out->until_ms = fc_unpack_uint(&in, UINT64_MAX);
-    out->issuer_expires_ms = fc_unpack_uint(&in, UINT64_MAX);
-    out->issuer_silent_ms = fc_unpack_uint(&in, UINT64_MAX);
-    out->mirror.url = unpack_text(&in, arena);
-    out->mirror.keeper = unpack_text(&in, arena);
-    out->mirror.checked_ms = fc_unpack_uint(&in, UINT64_MAX);
-    out->mirror.until_ms = fc_unpack_uint(&in, UINT64_MAX);
-    return in.err;
-}
-
-static void unpack_key_and_extension(struct fc_unpack *in, struct fc_arena *arena,
-                                     struct fc_attestation *out)
-{
-    struct fc_span extension = fc_unpack_bin(in, FC_CONTENT_BYTES_MAX);
-    const struct fc_span key = fc_span_take(&extension, '\0');
-    out->key = key.len > 0 ? fc_arena_copy(arena, key) : nullptr;
-    enum fc_err err = key.len > 0 && !out->key ? FC_E_NOMEM : FC_OK;
-    if (err == FC_OK && extension.len > 0)
-        err = unpack_extension(extension, arena, out);
-    if (err != FC_OK)
-        fc_unpack_fail(in, err);
 }
 
 static void unpack_attestation(struct fc_unpack *in, struct fc_arena *arena,
@@ -254,7 +191,14 @@ static void unpack_attestation(struct fc_unpack *in, struct fc_arena *arena,
     out->scope = unpack_text(in, arena);
     out->edited = fc_unpack_uint(in, 1) == 1;
     fc_unpack_fixed(in, out->participant.b, sizeof out->participant.b);
-    unpack_key_and_extension(in, arena, out);
+    out->key = unpack_text(in, arena);
+    out->caveats = (uint8_t)fc_unpack_uint(in, UINT8_MAX);
+    out->issuer_expires_ms = fc_unpack_uint(in, UINT64_MAX);
+    out->issuer_silent_ms = fc_unpack_uint(in, UINT64_MAX);
+    out->mirror.url = unpack_text(in, arena);
+    out->mirror.keeper = unpack_text(in, arena);
+    out->mirror.checked_ms = fc_unpack_uint(in, UINT64_MAX);
+    out->mirror.until_ms = fc_unpack_uint(in, UINT64_MAX);
     if (!out->key || (!out->scheme && out->problem == FC_PROBLEM_NONE))
         fc_unpack_fail(in, FC_E_FORMAT);
 }

@@ -10,7 +10,7 @@
 /* Marks an entry as a row of a register. Harvests and imports detect an entry's media type from its
  * document, so no source can set this one. */
 #define FC_REGISTER_MEDIA_TYPE "application/vnd.fedcat.register+json"
-/* The same for a row that release 0.5 must ignore: a mirror's, or one without a member's id. */
+/* The same for a mirror's row, or one without a member's id. */
 #define FC_REGISTER_V2_MEDIA_TYPE "application/vnd.fedcat.register.v2+json"
 
 static inline bool fc_is_register_media_type(struct fc_span media_type)
@@ -21,7 +21,7 @@ static inline bool fc_is_register_media_type(struct fc_span media_type)
 
 /* The reasons why an attestation does not count, whatever its dates: X(id, name in the API, ends).
  * `ends` is true if the problem ends an attestation that was once valid. A problem's position is
- * stored, and sent over the control socket, so new ones go at the end. */
+ * stored, so new ones go at the end. */
 #define FC_ATTESTATION_PROBLEM_TABLE(X)                                                            \
     X(NONE, nullptr, false)                                                                        \
     X(REVOKED, "revoked", true)                                                                    \

@@ -79,8 +79,8 @@ struct fc_cited_sources {
     struct fc_desc_strings urls;
 };
 
-/* Appends an entry's documentation and date to the output of fc_provenance_pack. They follow its
- * array, where the commands of release 0.6 do not look. `key` is as in struct fc_cited_sources. */
+/* Appends an entry's documentation and date to the output of fc_provenance_pack. `key` is as in
+ * struct fc_cited_sources. */
 void fc_provenance_pack_sources(struct fc_buf *out, struct fc_span key,
                                 const struct fc_description *about);
 

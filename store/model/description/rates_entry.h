@@ -1,5 +1,5 @@
 /* A member's copy of the day's exchange rates. It is a list entry with a fixed key and two further
- * members, which release 0.6 ignores. The rates' own date is that of the list's check. */
+ * members. The rates' own date is that of the list's check. */
 #ifndef FC_STORE_MODEL_DESCRIPTION_RATES_ENTRY_H
 #define FC_STORE_MODEL_DESCRIPTION_RATES_ENTRY_H
 

@@ -61,24 +61,12 @@ static void write_name(const struct fc_register_row *row, struct fc_buf *out)
     fc_buf_finish(&name);
 }
 
-/* Release 0.5 knows the levels of these families. It would refuse a row with another level in its
- * category, so that goes into a member which it ignores. */
-static void write_scheme(const struct fc_code *scheme, struct fc_buf *out)
-{
-    static const char *const released[] = {"ens",  "cyber-essentials", "eucs", "soc-1", "soc-2",
-                                           nullptr};
-    const bool is_split =
-        fc_scheme_level(scheme) && fc_span_index(fc_span_str(scheme->family), released) < 0;
-    write_member(out, "category", is_split ? fc_scheme_without_level(scheme)->code : scheme->code);
-    write_member(out, "level", is_split ? fc_scheme_level(scheme) : nullptr);
-}
-
 void fc_register_row_write(const struct fc_register_row *row, struct fc_buf *out)
 {
     fc_buf_text(out, "{\"@context\":\"https://schema.org/\",\"@type\":\"Certification\"");
     write_member(out, "@id", row->key);
     write_name(row, out);
-    write_scheme(row->scheme, out);
+    write_member(out, "category", row->scheme->code);
     write_member(out, "alternateName", row->service);
     write_member(out, "description", row->scope);
     write_member(out, "certificationIdentification", row->number);
@@ -157,7 +145,8 @@ static enum fc_err read_offers(const struct fc_json_view *list, struct fc_arena 
     return FC_OK;
 }
 
-/* A level that this release does not know leaves the category. */
+/* Releases 0.6 and 0.7 stored some levels in a member of their own. An unknown one counts as none.
+ */
 static const struct fc_code *read_scheme(const struct fc_json_view *root)
 {
     const char *code = fc_json_view_text(fc_json_view_get(root, "category"));
@@ -186,8 +175,7 @@ static bool read_numbers(const struct fc_json_view *list, struct fc_identity_val
     return true;
 }
 
-/* Release 0.5 ignores all but the id, so the other members cannot spoil a row of the first format.
- */
+/* In a row of the first format only the id counts, so the other members cannot spoil it. */
 static bool read_holder(const struct fc_json_view *root, bool is_v2, struct fc_register_row *out)
 {
     const struct fc_json_view *holder = fc_json_view_get(root, "about");

@@ -11,7 +11,7 @@
  * replica stops at the same link when a limit is reached.
  *
  * A second round follows the links that can only reveal further sites, parties or laws. A label
- * need not list the entries that it adds, and release 0.5 does not know it. That round begins with
+ * need not list the entries that it adds. That round begins with
  * what a size inherits from its service (inheritance.h). */
 #include <stdlib.h>
 
