@@ -301,11 +301,6 @@ enum fc_exit fc_config_check(struct fc_cli *cli, const struct fc_config *config)
         return FC_EXIT_MISSING;
     }
 
-    /* The warnings are consecutive NUL-terminated strings. */
-    const char *warnings = (const char *)config->path_warnings.data;
-    for (size_t at = 0; at < config->path_warnings.len; at += strlen(warnings + at) + 1)
-        fc_cli_warn(cli, "%s", warnings + at);
-
     check_files(&check);
     fc_setting_problems_each(&cli->home, config, on_setting_problem, &check);
     check_bootstrap_file(&check);

@@ -90,10 +90,6 @@ static void warn_of_setting(void *ctx, const char *text)
 void fc_daemon_warn_of_settings(struct fc_daemon *d)
 {
     const struct fc_config *config = d->config;
-    /* The buffer holds NUL-terminated strings, back to back. */
-    const char *warnings = (const char *)config->path_warnings.data;
-    for (size_t at = 0; at < config->path_warnings.len; at += strlen(warnings + at) + 1)
-        warn_of_setting(d, warnings + at);
     fc_setting_problems_each(&d->cli->home, config, warn_of_setting, d);
 
     /* The server has "moved" if its configured port was in use, so that it took another. */

@@ -99,7 +99,6 @@ struct fc_config {
     uint32_t dial_only_max;        /* 0: the default */
     char **hubs;                   /* to stay linked to: see fc_core_set_hubs */
     uint32_t hubs_count;
-    struct fc_buf path_warnings; /* see config_paths.h; each text ends with a NUL */
 };
 
 /* All from their defaults. FC_E_NOMEM. */

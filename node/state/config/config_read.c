@@ -9,7 +9,6 @@
 #include "node/os/outbound_proxy.h"
 #include "node/state/config/bootfile.h"
 #include "node/state/config/config.h"
-#include "node/state/config/config_paths.h"
 #include "node/state/config/config_validators.h"
 #include "store/core/proof/receipt.h"
 #include "store/util/config/quantity.h"
@@ -259,8 +258,7 @@ void fc_config_free(struct fc_config *config)
             fc_config_sign_in_finish(member);
     }
     if (config)
-        fc_buf_finish(&config->path_warnings);
-    free(config);
+        free(config);
 }
 
 struct reader {
@@ -616,6 +614,24 @@ enum fc_err fc_config_parse(struct fc_span text, struct fc_config **config, stru
     return err;
 }
 
+/* For all other path settings, the code that uses them calls fc_home_resolve itself. */
+static enum fc_err resolve_paths(const struct fc_home *home, struct fc_config *config)
+{
+    char **const paths[] = {&config->contexts, &config->credential_roots,
+                            &config->http.tls_certificate, &config->http.tls_key,
+                            &config->http.dsp_default_policy};
+    for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
+        if ((*paths[i])[0] == '\0')
+            continue;
+        char *resolved = fc_home_resolve(home, *paths[i]);
+        if (!resolved)
+            return FC_E_NOMEM;
+        free(*paths[i]);
+        *paths[i] = resolved;
+    }
+    return FC_OK;
+}
+
 enum fc_err fc_config_load(const struct fc_home *home, struct fc_config **config,
                            struct fc_error *error)
 {
@@ -629,7 +645,7 @@ enum fc_err fc_config_load(const struct fc_home *home, struct fc_config **config
         err = fc_config_parse(fc_buf_span(&text), config, error);
     fc_buf_finish(&text);
     if (err == FC_OK)
-        err = fc_config_resolve_paths(home, *config);
+        err = resolve_paths(home, *config);
     if (err != FC_OK) {
         fc_config_free(*config);
         *config = nullptr;

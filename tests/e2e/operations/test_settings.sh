@@ -37,11 +37,10 @@ for edit in "$tls" "$(under_http 'dsp_default_policy: policy.json')" '$a credent
     [ "$(wc -l <out)" = 1 ] || fail "$edit is warned of: $(cat out)"
 done
 
-# A file that is only in the working directory keeps its old meaning.
+# A relative path never means the working directory.
 configure "$(under_http 'tls_certificate: other/tls.pem\n  tls_key: other/tls.key')"
-check_in . 2>out || fail "the old meaning is refused: $(cat out)"
-grep -q "http.tls_certificate: other/tls.pem is not in the node's home" out || fail "no warning: $(cat out)"
-! check_in / 2>/dev/null || fail "a file that is nowhere is accepted"
+! check_in . 2>out || fail "a file in the working directory is used"
+grep -q "solo/other/tls.pem" out || fail "the path is not named: $(cat out)"
 
 rejects "$(under_http "tls_certificate: tls.pem\n  tls_key: $SCRATCH/other/tls.key")" 'is not the key of'
 rejects "$(under_http 'tls_certificate: policy.json\n  tls_key: tls.key')" 'has no certificate'
@@ -62,7 +61,7 @@ rejects "$(under_http 'sign_in: {read: true, oidc: {issuer: "https://id.example"
 rejects "s|^  listen: .*|  listen: '192.0.2.1:$port'|" 'http.listen: 192.0.2.1'
 rejects "s|tcp://\*:[0-9]*|tcp://127.0.0.1:$port|" 'http.listen: .*already in use'
 
-# A port from the environment that is in use, and a setting that release 0.4 passed over.
+# A port from the environment that is in use, and a setting that cannot take effect.
 busy=$(new_port)
 python3 -m http.server --bind 127.0.0.1 --directory solo/contexts "$busy" >/dev/null 2>&1 &
 PID["other"]=$!
