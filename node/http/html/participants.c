@@ -19,7 +19,7 @@ enum { PAGE_PARTICIPANTS = 500, PAGE_ENTRIES = 100 };
 static bool read_cursor(struct fc_http_call *call, struct fc_hash *after)
 {
     struct fc_span text;
-    const char *position = fc_paging_parameter(call, fc_paging_is_hash, nullptr);
+    const char *position = fc_paging_parameter(call);
     return fc_http_query(call, position, &text) && fc_span_unhex(text, after->b, 32);
 }
 

@@ -333,13 +333,6 @@ static bool parse_page_name(struct fc_span name, uint64_t *from_ms, enum format 
     return false;
 }
 
-static bool is_time(struct fc_span text, void *context)
-{
-    uint64_t time_us;
-    (void)context;
-    return fc_span_uint(text, INT64_MAX, &time_us);
-}
-
 static void serve_range(struct fc_http_call *call, enum fc_activity_level level)
 {
     uint64_t from_ms = 0;
@@ -354,8 +347,7 @@ static void serve_range(struct fc_http_call *call, enum fc_activity_level level)
     if (!page)
         return;
     if (level == FC_ACTIVITY_PART &&
-        !fc_http_query_uint(call, fc_paging_parameter(call, is_time, nullptr), INT64_MAX,
-                            &page->after_us))
+        !fc_http_query_uint(call, fc_paging_parameter(call), INT64_MAX, &page->after_us))
         return;
 
     enum fc_err err = fc_activity_range_at(page->replica, level, from_ms, &page->range);

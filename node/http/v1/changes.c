@@ -10,6 +10,7 @@
 #include "node/control/render/show.h"
 #include "node/http/server/privacy.h"
 #include "node/http/syntax/text.h"
+#include "node/http/server/paging.h"
 #include "node/http/v1/cursor.h"
 #include "node/http/v1/v1.h"
 #include "node/state/conditions/board.h"
@@ -228,7 +229,7 @@ static bool begin(struct fc_http_call *call, struct fc_replica *replica, bool st
     struct fc_arrival_mark now = fc_replica_arrival_mark(replica);
     struct fc_span text;
     const char *last = fc_http_header(call, "Last-Event-ID");
-    bool given = fc_arrival_cursor_query(call, replica, stream, &text);
+    bool given = fc_http_query(call, fc_paging_parameter(call), &text);
     if (last) {
         text = fc_span_str(last); /* a stream that was cut goes on behind what it was sent */
         given = true;

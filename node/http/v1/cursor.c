@@ -3,12 +3,10 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "node/http/server/paging.h"
 #include "store/core/replica/arrival_tags.h"
 
 enum { EPOCH_DIGITS = 16, NUMBER_DIGITS = 19 };
 
-/* Smaller numbers are plain indexes. */
 static constexpr uint64_t tagged_base = UINT64_C(1000000000000000000);
 
 enum fc_err fc_arrival_cursor_write(struct fc_replica *replica, uint64_t index,
@@ -45,36 +43,10 @@ enum fc_err fc_arrival_cursor_read(struct fc_replica *replica, struct fc_span te
     uint64_t epoch, number;
     if (!parse(text, &epoch, &number))
         return FC_E_FORMAT;
-    const bool is_tagged = number >= tagged_base;
-    *index = is_tagged ? (number - tagged_base) / FC_ARRIVAL_TAG_RANGE : number;
-    if (epoch != end.epoch || *index > end.index)
+    *index = (number - tagged_base) / FC_ARRIVAL_TAG_RANGE;
+    if (epoch != end.epoch || number < tagged_base || *index > end.index)
         return FC_E_STALE;
-    if (!is_tagged)
-        return FC_OK;
     uint32_t tag;
     const enum fc_err err = fc_arrival_tag_at(replica, *index, &tag);
     return err == FC_OK && tag != number % FC_ARRIVAL_TAG_RANGE ? FC_E_STALE : err;
-}
-
-struct log_reader {
-    struct fc_replica *replica;
-    bool is_stream;
-};
-
-/* A stale cursor is an error for a page, whereas a stream answers it with the event "reset". */
-static bool is_position(struct fc_span text, void *context)
-{
-    const struct log_reader *reader = context;
-    uint64_t index;
-    if (fc_span_eq(text, fc_span_str("now")))
-        return true;
-    const enum fc_err err = fc_arrival_cursor_read(reader->replica, text, &index);
-    return err == FC_OK || (err == FC_E_STALE && reader->is_stream);
-}
-
-bool fc_arrival_cursor_query(struct fc_http_call *call, struct fc_replica *replica, bool is_stream,
-                             struct fc_span *text)
-{
-    struct log_reader reader = {replica, is_stream};
-    return fc_http_query(call, fc_paging_parameter(call, is_position, &reader), text);
 }

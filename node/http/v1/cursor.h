@@ -6,8 +6,7 @@
  * (store/core/replica/arrival_tags.h).
  *
  * The text is the epoch in 16 hexadecimal digits, a dot, and the decimal number 10^18 + index *
- * 10^6 + tag. The released JavaScript follower accepts no other shape, and at most 19 digits.
- * Releases up to 0.5 wrote the plain index, which is still accepted. */
+ * 10^6 + tag. The JavaScript follower accepts no other shape, and at most 19 digits. */
 #ifndef FC_NODE_HTTP_V1_CURSOR_H
 #define FC_NODE_HTTP_V1_CURSOR_H
 
@@ -23,11 +22,5 @@ enum fc_err fc_arrival_cursor_write(struct fc_replica *replica, uint64_t index,
  * if it is not a position in the replica's log, or a store error. */
 enum fc_err fc_arrival_cursor_read(struct fc_replica *replica, struct fc_span text,
                                    uint64_t *index);
-
-struct fc_http_call;
-/* Gets the text of the request's parameter "after" or "cursor" (node/http/server/paging.h).
- * Returns false if there is none to use. */
-bool fc_arrival_cursor_query(struct fc_http_call *call, struct fc_replica *replica, bool is_stream,
-                             struct fc_span *text);
 
 #endif

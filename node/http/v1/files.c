@@ -46,7 +46,7 @@ static bool read_query(struct fc_http_call *call, struct request *request)
         fc_http_fail(call, 400, "QUERY", "\"key\" must be an entry's IRI, percent-encoded.");
         return false;
     }
-    const char *position = fc_paging_parameter(call, nullptr, nullptr);
+    const char *position = fc_paging_parameter(call);
     if (fc_http_query(call, position, &text) && !fc_files_cursor_parse(text, &request->after)) {
         fc_http_fail(call, 400, "QUERY",
                      "\"%s\" must be the \"files_next\" value of the previous page.", position);

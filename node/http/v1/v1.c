@@ -278,7 +278,7 @@ bool fc_api_page(struct fc_http_call *call, uint64_t *limit, struct fc_hash *aft
 {
     struct fc_span text;
     *limit = FC_API_PAGE_DEFAULT;
-    *resumed = fc_http_query(call, fc_paging_parameter(call, fc_paging_is_hash, NULL), &text);
+    *resumed = fc_http_query(call, fc_paging_parameter(call), &text);
     if (!fc_http_query_count(call, "limit", FC_API_PAGE_MAX, limit))
         return false;
     if (*resumed && !fc_span_unhex(text, after->b, 32)) {

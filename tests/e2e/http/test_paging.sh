@@ -1,6 +1,5 @@
 #!/bin/bash
-# Every route that pages with "after" accepts "cursor" too. Releases ignored "cursor" there, so a
-# value that cannot be used is named in Fedcat-Note and is no error.
+# Every route that pages with "after" accepts "cursor" too.
 . "$(dirname "$0")/../lib.sh"
 
 found solo
@@ -19,7 +18,6 @@ note() { sed -n 's/^fedcat-note: //Ip' "$SCRATCH/head" | tr -d '\r'; }
 status() { curl -s -o /dev/null -w '%{http_code}' "$url$1"; }
 equal() { [ "$1" = "$2" ] || fail "${3:-}: \"$1\" instead of \"$2\""; }
 overridden='ignored parameters: cursor ("after" takes precedence)'
-invalid='ignored parameters: cursor (not a position in this list)'
 
 # follows PATH POSITION FILTER...: FILTER is a command that prints the items of a response
 follows() {
@@ -34,14 +32,7 @@ follows() {
     equal "$(note)" "$overridden" "$path"
     get "$path&cursor=$position&after=$position" >/dev/null
     equal "$(note)" "" "$path with one value twice"
-    if [[ $path == /v1/files* ]]; then # it has never ignored a parameter
-        equal "$(status "$path&cursor=x")" 400 "$path"
-        return
-    fi
-    for wrong in x "" %0D%0A; do
-        equal "$(get "$path&cursor=$wrong" | "$@")" "$first" "$path with cursor=$wrong"
-        equal "$(note)" "$invalid" "$path"
-    done
+    equal "$(status "$path&cursor=x")" "$(status "$path&after=x")" "$path with a wrong cursor"
 }
 count() { grep -c "$1" || true; }
 
@@ -65,12 +56,14 @@ eventually 60 logged
 has_part >/dev/null
 follows "$part?" 9000000000000000000 count urn:trees
 
-# Only "after" is refused, whether it is malformed or from another log.
+# A position that is malformed or from another log is refused, and never restarts the list.
 stale=0000000000000000.1
 equal "$(status "/v1/changes?after=x&cursor=$cursor")" 400
-equal "$(status "/v1/changes?after=$stale")" 410
-equal "$(get "/v1/changes?limit=1&cursor=$stale" | jq -r .cursor)" "$cursor" "a stale cursor"
-equal "$(note)" "$invalid"
+equal "$(status "/v1/participants?cursor=x")" 400
+for name in after cursor; do
+    equal "$(status "/v1/changes?$name=$stale")" 410
+    equal "$(status "/v1/changes?$name=${cursor%.*}.1")" 410 "a plain index"
+done
 equal "$(get "/v1/changes?cursor=now" | jq '.changes | length')" 0 "cursor=now"
 get "/v1/changes?after=now&cursor=x&wait=1" >/dev/null
 equal "$(note)" "$overridden" "a long poll"
@@ -86,8 +79,7 @@ stream "cursor=$cursor" | grep -x "id: $second" >/dev/null || fail "a stream ign
 stream "cursor=now" -H "Last-Event-ID: $cursor" | grep -x "id: $second" >/dev/null ||
     fail "Last-Event-ID does not override the cursor"
 stream "cursor=$stale" | grep -x "event: reset" >/dev/null || fail "no reset for a stale cursor"
-stream "cursor=x" | grep -x "id: $cursor" >/dev/null || fail "a stream refuses a wrong cursor"
-equal "$(note)" "$invalid" "a stream"
+equal "$(status "/v1/changes/stream?cursor=x")" 400 "a stream"
 
 # A route that is added later has to be described with both names too.
 equal "$(get /v1/openapi.json | jq -c '[.paths[][] | select([.parameters[]?.name] |
