@@ -107,8 +107,7 @@ if(FEDCAT_SANITIZE)
     target_link_options(fc_options INTERFACE -fsanitize=address,undefined
                         $<$<STREQUAL:$<TARGET_PROPERTY:TYPE>,EXECUTABLE>:-no-pie>)
 elseif(FEDCAT_TSAN)
-    # At -O1 GCC takes more variables for uninitialised than in the release build, which is checked.
-    target_compile_options(fc_options INTERFACE -fsanitize=thread -g1 -Wno-maybe-uninitialized)
+    target_compile_options(fc_options INTERFACE -fsanitize=thread -gline-tables-only)
     target_link_options(fc_options INTERFACE -fsanitize=thread)
 endif()
 if(FEDCAT_SANITIZE OR FEDCAT_TSAN)

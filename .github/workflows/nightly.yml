@@ -19,7 +19,7 @@ jobs:
           fetch-depth: 0 # releases are built from the history
           path: fedcat # git refuses the workspace itself, which another user owns
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v2 # the tests install Node.js and actionlint with it
+      - uses: mamba-org/setup-micromamba@v2 # it installs the toolchain and actionlint
         with:
           init-shell: none
       - run: fedcat/.ci/nightly

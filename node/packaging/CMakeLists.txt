@@ -57,9 +57,7 @@ install(DIRECTORY ${manual}/ DESTINATION share/doc/fedcat COMPONENT node
         PATTERN contributing.md EXCLUDE)
 install(DIRECTORY ${manual}/simulate DESTINATION share/doc/fedcat COMPONENT sim)
 install(FILES ${made}/contributing.md DESTINATION share/doc/fedcat/develop COMPONENT node)
-# Operators' copies of the alert rules of release 0.3 link to this name.
-file(CREATE_LINK operate/troubleshooting.md ${made}/runbooks-alerts.md SYMBOLIC)
-install(FILES copyright ${made}/runbooks-alerts.md DESTINATION share/doc/fedcat COMPONENT node)
+install(FILES copyright DESTINATION share/doc/fedcat COMPONENT node)
 install(DIRECTORY monitoring container notifications DESTINATION share/doc/fedcat/examples
         USE_SOURCE_PERMISSIONS COMPONENT node)
 install(FILES copyright DESTINATION share/doc/fedcat-sim COMPONENT sim)

@@ -1,4 +1,4 @@
-# The packages' version: 0.3.0-20261223.2303, from the time of the commit, or of now where there is
+# The packages' version: RELEASE-20261223.2303, from the time of the commit, or of now where there is
 # none or something was changed since. So whatever is built later is newer to apt, and the same source
 # gives the same bytes.
 set(git git -C ${CPACK_FEDCAT_SOURCE_DIR})

@@ -34,8 +34,6 @@ def install(sections: list[str]) -> Cost:
     with INSTALLING, stage(f"checking and installing packages ({', '.join(sections)})"):
         start = time.monotonic()
         cpu_s = run_installer("node/install-packages", *sections)
-        if "node" in sections:
-            cpu_s += run_installer("tests/tools/install_node")
     return Cost(cpu_s, time.monotonic() - start)
 
 
@@ -52,7 +50,7 @@ def build_targets(processes: Processes, build: Build, *arguments: str) -> Cost:
 
 def configure(processes: Processes, build: Build, benchmarks: bool) -> Tests:
     """Configures a build folder, and returns its tests."""
-    install([*(["sanitizer"] if build.compiler == "clang-22" else []),
+    install([*(["sanitizer"] if build.sanitizer else []),
              *(["bench"] if benchmarks else [])])
     settings = {
         "CMAKE_C_COMPILER": build.compiler,

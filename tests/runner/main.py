@@ -14,7 +14,6 @@ import argparse
 import os
 import signal
 import sys
-from pathlib import Path
 
 from changes import find_base
 from errors import UsageError
@@ -129,7 +128,6 @@ def remarks(run: Run) -> list[str]:
 
 def main() -> int:
     options = read_options()
-    os.environ["PATH"] = f"{Path('build-tools').resolve()}:{os.environ['PATH']}"
     os.environ.pop("CMOCKA_MESSAGE_OUTPUT", None)  # results.py reads the default format
     if not options.nightly:  # the default of 256 MB makes the tests a quarter slower
         os.environ.setdefault("ASAN_OPTIONS", "quarantine_size_mb=32")

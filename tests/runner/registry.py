@@ -20,7 +20,7 @@ class Build(NamedTuple):
 
 PLAIN = Build("build-gcc", "gcc")
 ADDRESSES = Build("build-asan", "clang-22", "FEDCAT_SANITIZE", " [sanitizers]")
-THREADS = Build("build-tsan", "gcc", "FEDCAT_TSAN", " [ThreadSanitizer]")
+THREADS = Build("build-tsan", "clang-22", "FEDCAT_TSAN", " [ThreadSanitizer]")
 
 
 @dataclass

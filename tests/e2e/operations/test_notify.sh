@@ -2,11 +2,12 @@
 # Notifications over ZeroMQ, received by the example subscriber with pyzmq.
 . "$(dirname "$0")/../lib.sh"
 
-pyzmq() { exec /usr/bin/python3 "$@"; } # Debian's, which sees python3-zmq
+venv=$(realpath -m "$(dirname "$0")/../../../build-tools/venv")
+pyzmq() { exec "$venv/bin/python3" "$@"; }
 require pyzmq
 example=$(realpath "$(dirname "$0")/../../../node/packaging/notifications/subscriber.py")
 [ "$(wc -l <"$example")" -le 30 ] || fail "the example has more than 30 lines"
-(pyzmq -c 'import zmq') || fail "python3-zmq is not installed: run this test with tests/run"
+(pyzmq -c 'import zmq') || fail "pyzmq is not installed: run this test with tests/run"
 cd "$SCRATCH" || exit 1
 both=(--key alice.key --key bruno.key --submit)
 

@@ -4,7 +4,7 @@
 . "$(dirname "$0")/../lib.sh"
 cd "$(dirname "$0")/../../.." || exit
 for page in README.md docs/start/installing.md docs/start/operator.md; do
-    sections=$(grep -B4 'cpack -G DEB' "$page" | sed -n 's|.*node/install-packages ||p')
+    sections=$(grep -B4 'cpack -G DEB' "$page" | sed -n 's|.*node/install-packages \([a-z ]*\).*|\1|p')
     for section in $sections; do
         sed -n "/^\[$section\]/,/^\$/p" node/debian-packages
     done >"$SCRATCH/packages"
