@@ -30,9 +30,6 @@ WEIGHTS = [
     ("develop/", 0.6),
     ("simulate/", 0.7),
     ("reference/", 0.75),
-    ("operate/upgrading.html#upgrading", 1.0),
-    ("operate/upgrading.html#rolling", 1.0),
-    ("operate/upgrading.html#", 0.65),  # each of the other sections concerns one earlier release
     (GLOSSARY, 0.9),
     ("start/index", 0.5),  # the table of contents names every topic, and explains none
     ("index", 0.5),
