@@ -10,8 +10,8 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[3]
 PLUMBING = re.compile(r"(cosign|charter sign|admit|applications|submit(?! .*--to\b| --to\b))\b")
 UNCHECKED = {"changelog.md", "commands.md"}  # the second is generated from the help
-# The only places that may name plumbing: the overrides, and earlier releases.
-MAY_NAME_PLUMBING = {"Overriding the checks on a new charter", "Nodes of earlier releases"}
+# The only section that may name plumbing.
+MAY_NAME_PLUMBING = {"Overriding the checks on a new charter"}
 
 
 @cache
