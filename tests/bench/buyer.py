@@ -3,7 +3,7 @@
 buyer.py offers COUNT: prints cloud offers that state every fact, one a line.
 buyer.py sizes COUNT [CURRENCY...]: prints that many sizes of machines, after their 1,000 services.
     The first service has a twentieth of them.
-buyer.py compare RELEASE TODAY: times searches on two nodes in turn, today's with conversion.
+buyer.py compare ADDRESS ADDRESS: times searches on two nodes in turn, the second with conversion.
 buyer.py sentences HOST:PORT: times sentences, beside the queries that they are read as.
 buyer.py search HOST:PORT [sizes]: times a buyer's searches, beside a request that searches nothing.
 """
@@ -132,12 +132,12 @@ def search(address, queries):
 
 
 def compare(addresses):
-    release, today = (http.client.HTTPConnection(address) for address in addresses)
+    plain, converting = (http.client.HTTPConnection(address) for address in addresses)
     for query in COMPARED_SEARCHES:
         for view in ("", "&rows=true&facets=all&collapse=auto"):
             path = f"/v1/search?limit=20&q={urllib.parse.quote(query)}{view}"
-            rounds = [(median_ms(release, path, 40), median_ms(today, path + "&currency=EUR", 40))
-                      for _ in range(5)]
+            rounds = [(median_ms(plain, path, 40),
+                       median_ms(converting, path + "&currency=EUR", 40)) for _ in range(5)]
             before, after = (statistics.median(each[i][0] for each in rounds) for i in (0, 1))
             totals = " and ".join(str(json.loads(body)["total"]) for _, body in rounds[0])
             print(f"{after / before:.2f}: {after:.2f} against {before:.2f} ms, {totals} hits, "
