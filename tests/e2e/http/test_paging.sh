@@ -79,7 +79,8 @@ stream "cursor=$cursor" | grep -x "id: $second" >/dev/null || fail "a stream ign
 stream "cursor=now" -H "Last-Event-ID: $cursor" | grep -x "id: $second" >/dev/null ||
     fail "Last-Event-ID does not override the cursor"
 stream "cursor=$stale" | grep -x "event: reset" >/dev/null || fail "no reset for a stale cursor"
-equal "$(status "/v1/changes/stream?cursor=x")" 400 "a stream"
+stream "cursor=x" >/dev/null
+grep -q "^HTTP/1.1 400" "$SCRATCH/head" || fail "a stream accepts a wrong cursor"
 
 # A route that is added later has to be described with both names too.
 equal "$(get /v1/openapi.json | jq -c '[.paths[][] | select([.parameters[]?.name] |

@@ -340,9 +340,16 @@ static void test_only_removals_call_for_a_pass(void **state)
     expect_needed(world, true);
     take_down(world, 2);
     expect_needed(world, true);
-    world->node.replica->removals.marked = false; /* like a release that does not know the row */
-    change(world, 3, 1, true);
+
+    /* The row of release 0.7 may be older than a removal. */
+    const uint8_t position[24] = {1};
+    ok(fc_replica_begin(world->node.replica));
+    ok(fc_kv_put(world->node.replica->txn, FC_TABLE_META, fc_span_str("scrubbed"),
+                 fc_span(position, sizeof position)));
+    ok(fc_replica_commit(world->node.replica));
+    open_store(world);
     expect_needed(world, true);
+    expect_needed(world, false);
 }
 
 static void test_a_full_disk_loses_nothing(void **state)

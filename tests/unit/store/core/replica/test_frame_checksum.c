@@ -139,11 +139,11 @@ static void a_change_of_status_does_not_vouch_for_damage(void **state)
     assert_false(is_vouched_for(&node, KEY));
 }
 
-static void a_restricted_entry_has_none(void **state)
+static void a_restricted_entry_has_one_too(void **state)
 {
     (void)state;
     fc_test_publish_one(&node, &acme, FC_READING_KEY_ENTRY, DOCUMENT);
-    assert_false(is_vouched_for(&node, FC_READING_KEY_ENTRY));
+    assert_true(is_vouched_for(&node, FC_READING_KEY_ENTRY));
 }
 
 int main(void)
@@ -154,7 +154,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(every_flipped_bit_is_noticed, set_up, tear_down),
         cmocka_unit_test_setup_teardown(a_change_of_status_does_not_vouch_for_damage, set_up,
                                         tear_down),
-        cmocka_unit_test_setup_teardown(a_restricted_entry_has_none, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(a_restricted_entry_has_one_too, set_up, tear_down),
     };
     return cmocka_run_group_tests(tests, nullptr, nullptr);
 }
