@@ -7,7 +7,7 @@
 #include "sim/import/builder.h"
 #include "store/util/append.h"
 #include "store/util/ascii.h"
-#include "store/util/text_encoding.h"
+#include "store/util/text.h"
 
 struct read_state {
     struct fc_builder *builder;
@@ -27,14 +27,13 @@ static struct fc_span decode_references(const char *text, struct fc_buf *out)
             code = strtoul(text + 3, &end, 16);
         else if (strncmp(text, "&#", 2) == 0)
             code = strtoul(text + 2, &end, 10);
-        if (code == 0 || code > 0xffff || *end != ';') {
+        const bool is_surrogate = code >= 0xd800 && code < 0xe000;
+        if (code == 0 || code > 0x10ffff || is_surrogate || *end != ';') {
             fc_buf_append(out, text++, 1);
             continue;
         }
-        /* A code point up to 0xffff is one UTF-16 unit, so the UTF-16 decoder can convert it to
-         * UTF-8. */
-        const uint8_t unit[2] = {(uint8_t)(code >> 8), (uint8_t)code};
-        fc_decode_utf16(FC_ENCODING_UTF16_BE, fc_span(unit, 2), out);
+        uint8_t utf8[4];
+        fc_buf_append(out, utf8, fc_utf8_put(utf8, (uint32_t)code));
         text = end + 1;
     }
     return fc_buf_span(out);

@@ -1,7 +1,6 @@
 /* Turns a file into text: decompression and character encodings. */
 #include <archive.h>
 #include <errno.h>
-#include <iconv.h>
 #include <string.h>
 
 #include "sim/import/builder.h"
@@ -106,24 +105,12 @@ static void reject_binary(struct fc_builder *builder, struct fc_span text)
 static struct fc_span from_windows_1252(struct fc_builder *builder, struct fc_span text,
                                         struct fc_buf *out)
 {
-    union {
-        const uint8_t *bytes;
-        char *chars; /* iconv only reads them */
-    } from = {text.data};
-    size_t left = text.len, space = 3 * text.len; /* a byte becomes at most three */
-    char *to = (char *)fc_buf_extend(out, space);
-    if (!fc_builder_check_alloc(builder, to != nullptr))
+    if (!fc_builder_check_alloc(builder, fc_decode_as("windows-1252", text, out) == FC_OK))
         return text;
-    iconv_t converter = iconv_open("UTF-8", "WINDOWS-1252");
-    if ((intptr_t)converter != -1) {
-        iconv(converter, &from.chars, &left, &to, &space);
-        iconv_close(converter);
-    }
-    if (left > 0)
+    if (fc_span_contains(fc_buf_span(out), "\xef\xbf\xbd")) /* an unassigned byte */
         fc_builder_fail(builder, FC_E_FORMAT, "unknown character encoding; save the file as UTF-8");
     fc_builder_note(builder, "encoding", 1,
                     "the file is not UTF-8 and is assumed to be Latin-1 (Windows-1252)");
-    out->len -= space;
     return fc_buf_span(out);
 }
 

@@ -1,8 +1,11 @@
 #include "store/util/text_encoding.h"
 
-#include "store/util/text.h"
+#include <errno.h>
+#include <iconv.h>
 
-enum { INVALID_UTF8_BYTE = 0xff };
+#include "store/util/ascii.h"
+
+enum { PIECE_BYTES = 8 * 1024 };
 
 enum fc_encoding fc_encoding_of(struct fc_span head, size_t *bom_len)
 {
@@ -27,50 +30,74 @@ enum fc_encoding fc_encoding_of(struct fc_span head, size_t *bom_len)
     return FC_ENCODING_UTF8;
 }
 
-/* Reads a UTF-16 code unit (RFC 2781). */
-static uint32_t unit_at(enum fc_encoding encoding, const uint8_t *at)
+const char *fc_encoding_name(enum fc_encoding encoding)
 {
-    return encoding == FC_ENCODING_UTF16_BE ? (uint32_t)at[0] << 8 | at[1]
-                                            : (uint32_t)at[1] << 8 | at[0];
+    static const char *const names[] = {[FC_ENCODING_UTF8] = "UTF-8",
+                                        [FC_ENCODING_UTF16_LE] = "UTF-16LE",
+                                        [FC_ENCODING_UTF16_BE] = "UTF-16BE"};
+    return names[encoding];
 }
 
-static bool is_high_surrogate(uint32_t unit)
+static bool is_end_marker(uint8_t byte)
 {
-    return unit >= 0xd800 && unit < 0xdc00;
+    return byte == '\0' || byte == FC_CTRL_Z;
 }
 
-static bool is_low_surrogate(uint32_t unit)
+/* Converts to UTF-8, and passes the result to `append` in pieces. */
+static enum fc_err convert(const char *encoding, struct fc_span bytes,
+                           enum fc_err (*append)(void *out, struct fc_span piece), void *out)
 {
-    return unit >= 0xdc00 && unit < 0xe000;
-}
+    const bool is_utf16 = fc_ascii_begins(fc_span_str(encoding), "UTF-16");
+    const size_t unit_bytes = is_utf16 ? 2 : 1;
+    const struct fc_span replacement = fc_span_str(is_utf16 ? "\xff" : "\xef\xbf\xbd");
+    /* Some programs end even UTF-16 with a marker of one byte. */
+    if (bytes.len % unit_bytes != 0 && is_end_marker(bytes.data[bytes.len - 1]))
+        bytes.len--;
 
-void fc_decode_utf16(enum fc_encoding encoding, struct fc_span bytes, struct fc_buf *out)
-{
-    size_t at = 0;
-    size_t reserved = bytes.len / 2 * 3 + 1; /* 3 bytes per code unit, and 1 for an odd last byte */
-    uint8_t *utf8 = fc_buf_extend(out, reserved);
-    size_t len = 0;
-    if (!utf8)
-        return;
-
-    while (at + 1 < bytes.len) {
-        uint32_t unit = unit_at(encoding, bytes.data + at);
-        uint32_t next = at + 3 < bytes.len ? unit_at(encoding, bytes.data + at + 2) : 0;
-        at += 2;
-        if (is_high_surrogate(unit) && is_low_surrogate(next)) {
-            unit = 0x10000 + ((unit - 0xd800) << 10) + (next - 0xdc00);
-            at += 2;
+    iconv_t converter = iconv_open("UTF-8", encoding);
+    if ((intptr_t)converter == -1)
+        return FC_E_NOMEM;
+    enum fc_err err = FC_OK;
+    while (bytes.len > 0 && err == FC_OK) {
+        union {
+            const uint8_t *bytes;
+            char *chars; /* iconv only reads them */
+        } from = {bytes.data};
+        char piece[PIECE_BYTES], *to = piece;
+        size_t space = sizeof piece;
+        const bool is_invalid =
+            iconv(converter, &from.chars, &bytes.len, &to, &space) == (size_t)-1 && errno != E2BIG;
+        bytes.data = from.bytes;
+        err = append(out, fc_span(piece, sizeof piece - space));
+        if (err == FC_OK && is_invalid) {
+            err = append(out, replacement);
+            bytes = fc_span_from(bytes, unit_bytes);
         }
-        if (is_high_surrogate(unit) || is_low_surrogate(unit))
-            utf8[len++] = INVALID_UTF8_BYTE;
-        else
-            len += fc_utf8_put(utf8 + len, unit);
     }
+    iconv_close(converter);
+    return err;
+}
 
-    /* An odd last byte is invalid, unless it is an end marker. */
-    if (at < bytes.len && bytes.data[at] != '\0' && bytes.data[at] != FC_CTRL_Z)
-        utf8[len++] = INVALID_UTF8_BYTE;
-    out->len -= reserved - len;
+static enum fc_err append_to_buffer(void *out, struct fc_span piece)
+{
+    fc_buf_append(out, piece.data, piece.len);
+    return fc_buf_check(out);
+}
+
+enum fc_err fc_decode_as(const char *encoding, struct fc_span bytes, struct fc_buf *out)
+{
+    return convert(encoding, bytes, append_to_buffer, out);
+}
+
+static enum fc_err append_to_spill(void *out, struct fc_span piece)
+{
+    return fc_spill_text_add(out, piece);
+}
+
+enum fc_err fc_decode_large_as(const char *encoding, struct fc_span bytes,
+                               struct fc_spill_text *out)
+{
+    return convert(encoding, bytes, append_to_spill, out);
 }
 
 enum fc_err fc_decode(struct fc_span bytes, struct fc_buf *converted, struct fc_span *text)
@@ -78,16 +105,13 @@ enum fc_err fc_decode(struct fc_span bytes, struct fc_buf *converted, struct fc_
     size_t bom_len;
     enum fc_encoding encoding = fc_encoding_of(bytes, &bom_len);
     *text = bom_len > 0 ? fc_span(bytes.data + bom_len, bytes.len - bom_len) : bytes;
+    enum fc_err err = FC_OK;
     if (encoding != FC_ENCODING_UTF8) {
         fc_buf_clear(converted);
-        fc_decode_utf16(encoding, *text, converted);
+        err = fc_decode_as(fc_encoding_name(encoding), *text, converted);
         *text = fc_buf_span(converted);
     }
-    while (text->len > 0 &&
-           (text->data[text->len - 1] == '\0' || text->data[text->len - 1] == FC_CTRL_Z)) {
+    while (text->len > 0 && is_end_marker(text->data[text->len - 1]))
         text->len--;
-    }
-    if (encoding == FC_ENCODING_UTF8)
-        return FC_OK;
-    return fc_buf_check(converted);
+    return err;
 }

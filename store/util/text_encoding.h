@@ -5,6 +5,7 @@
 #define FC_STORE_UTIL_TEXT_ENCODING_H
 
 #include "store/util/bytes.h"
+#include "store/util/os/spill.h"
 
 enum fc_encoding {
     FC_ENCODING_UTF8,
@@ -21,12 +22,22 @@ enum {
  * start JSON or XML. Sets `*bom_len` to the length of the mark. */
 enum fc_encoding fc_encoding_of(struct fc_span head, size_t *bom_len);
 
-/* Appends UTF-16 as UTF-8. An invalid character becomes an invalid UTF-8 byte, so that the parser
- * reports its position. */
-void fc_decode_utf16(enum fc_encoding encoding, struct fc_span bytes, struct fc_buf *out);
+/* Returns the name by which iconv knows the encoding. */
+const char *fc_encoding_name(enum fc_encoding encoding);
+
+/* Appends `bytes` as UTF-8. `encoding` is iconv's name of a code page, or of UTF-16 with its byte
+ * order. A byte that the code page does not assign becomes U+FFFD. Invalid UTF-16 becomes an
+ * invalid UTF-8 byte, so that the parser reports its position. Fails with FC_E_NOMEM, also if the
+ * converter cannot be loaded: that is no verdict on the text. */
+enum fc_err fc_decode_as(const char *encoding, struct fc_span bytes, struct fc_buf *out);
+
+/* The same for a text that may be too large for the heap. */
+enum fc_err fc_decode_large_as(const char *encoding, struct fc_span bytes,
+                               struct fc_spill_text *out);
 
 /* Sets `*text` to the input as UTF-8, without byte order mark and end markers. It points into
- * `bytes`, or for UTF-16 into the caller's buffer `converted`. Can fail with FC_E_NOMEM. */
+ * `bytes`, or for UTF-16 into the caller's buffer `converted`. It never guesses a code page, so
+ * every node gets the same text. Can fail with FC_E_NOMEM. */
 enum fc_err fc_decode(struct fc_span bytes, struct fc_buf *converted, struct fc_span *text);
 
 #endif

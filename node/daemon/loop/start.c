@@ -30,6 +30,7 @@
 #include "store/util/os/address_space.h"
 #include "store/util/os/entropy.h"
 #include "store/util/os/library.h"
+#include "store/util/text_encoding.h"
 
 enum { LOCK_WAIT_MS = 10000 };
 
@@ -382,6 +383,9 @@ static void load_libraries(void)
     static const char *const files[] = {FC_LAZY_LIBRARIES};
     for (size_t i = 0; i < sizeof files / sizeof *files; i++)
         fc_library_load(files[i]);
+    /* iconv reads its list of converters only once, even if that fails. */
+    struct fc_buf nothing = {};
+    (void)fc_decode_as(fc_encoding_name(FC_ENCODING_UTF16_LE), fc_span("", 0), &nothing);
 }
 
 static enum fc_err start(struct fc_daemon *d)

@@ -174,7 +174,9 @@ static enum fc_err give_line(const struct fc_documents *documents, const char *p
     struct fc_span text = fc_span(lines->line, lines->len);
     if (lines->encoding != FC_ENCODING_UTF8) {
         fc_buf_clear(&lines->text);
-        fc_decode_utf16(lines->encoding, text, &lines->text);
+        enum fc_err err = fc_decode_as(fc_encoding_name(lines->encoding), text, &lines->text);
+        if (err != FC_OK)
+            return err;
         text = fc_buf_span(&lines->text);
     }
     size_t mark; /* before any line, where files were put together */
@@ -182,8 +184,8 @@ static enum fc_err give_line(const struct fc_documents *documents, const char *p
         text = fc_span(text.data + mark, text.len - mark);
     while (text.len > 0 && is_end(text.data[text.len - 1]))
         text.len--;
-    if (lines->text.failed || fc_span_is_made_of(text, " \t"))
-        return fc_buf_check(&lines->text);
+    if (fc_span_is_made_of(text, " \t"))
+        return FC_OK;
     return give_text(documents, path, number, text);
 }
 

@@ -12,11 +12,10 @@ enum { SAMPLE_BYTES = 64 * 1024 };
 struct csv_reader {
     struct fc_workbook_builder *builder;
     struct fc_span text;
-    const struct fc_code_page *page; /* NULL for UTF-8 */
     uint8_t separator;
     size_t at; /* the offset of the next byte in `text` */
     uint32_t row;
-    struct fc_buf cell, decoded; /* the current cell, before and after conversion to UTF-8 */
+    struct fc_buf cell; /* the current one */
 };
 
 static bool ends_cell(const struct csv_reader *reader, size_t at)
@@ -93,13 +92,7 @@ static void store_cell(struct csv_reader *reader, uint32_t column)
 {
     struct fc_span text = fc_buf_span(&reader->cell);
     char name[FC_COLUMN_NAME_BYTES];
-    if (reader->page) {
-        fc_buf_clear(&reader->decoded);
-        fc_code_page_decode(reader->page, text, &reader->decoded);
-        text = fc_buf_span(&reader->decoded);
-        if (reader->decoded.failed)
-            reader->builder->err = FC_E_NOMEM;
-    } else if (!fc_utf8_valid(text)) {
+    if (!fc_utf8_valid(text)) {
         fc_table_builder_fail(reader->builder, "encoding", reader->row,
                               "column %s is not valid Unicode: type it again, and save the file as "
                               "\"CSV UTF-8\"",
@@ -146,7 +139,6 @@ static void read_rows(struct csv_reader *reader, size_t rows_max)
            reader->builder->book->row_count < rows_max)
         read_row(reader);
     fc_buf_finish(&reader->cell);
-    fc_buf_finish(&reader->decoded);
 }
 
 /* Scores a trial parse. Each row is scored as a possible heading row, and the highest score is
@@ -183,10 +175,8 @@ static uint8_t detect_separator(const struct csv_reader *reader,
     for (const char *separator = ",;\t|"; *separator; separator++) {
         struct fc_workbook book = {};
         struct fc_workbook_builder builder = {.book = &book};
-        struct csv_reader trial = {.builder = &builder,
-                                   .text = reader->text,
-                                   .page = reader->page,
-                                   .separator = (uint8_t)*separator};
+        struct csv_reader trial = {
+            .builder = &builder, .text = reader->text, .separator = (uint8_t)*separator};
         trial.text.len = trial.text.len < SAMPLE_BYTES ? trial.text.len : SAMPLE_BYTES;
         read_rows(&trial, FC_HEADING_ROWS);
         uint64_t score = score_rows(&book, is_heading, best_score);
@@ -244,29 +234,6 @@ static enum fc_encoding detect_encoding(struct fc_span bytes, size_t *bom_len)
     return FC_ENCODING_UTF8;
 }
 
-static bool is_high_surrogate(enum fc_encoding encoding, const uint8_t unit[2])
-{
-    const uint8_t high_byte = encoding == FC_ENCODING_UTF16_BE ? unit[0] : unit[1];
-    return (high_byte & 0xfc) == 0xd8;
-}
-
-static enum fc_err decode_utf16(enum fc_encoding encoding, struct fc_span bytes,
-                                struct fc_spill_text *out)
-{
-    struct fc_buf piece = {};
-    enum fc_err err = FC_OK;
-    for (size_t at = 0, len; at < bytes.len && err == FC_OK; at += len) {
-        len = bytes.len - at < SAMPLE_BYTES ? bytes.len - at : SAMPLE_BYTES;
-        if (len == SAMPLE_BYTES && is_high_surrogate(encoding, bytes.data + at + len - 2))
-            len -= 2; /* do not split a surrogate pair */
-        fc_buf_clear(&piece);
-        fc_decode_utf16(encoding, fc_span(bytes.data + at, len), &piece);
-        err = piece.failed ? FC_E_NOMEM : fc_spill_text_add(out, fc_buf_span(&piece));
-    }
-    fc_buf_finish(&piece);
-    return err;
-}
-
 /* Whether most runs of non-ASCII bytes are valid UTF-8. Text in a code page hardly ever is, so a
  * few invalid runs among valid ones mean damaged UTF-8. */
 static bool is_mostly_utf8(struct fc_span text)
@@ -286,48 +253,54 @@ static bool is_mostly_utf8(struct fc_span text)
     return valid >= invalid;
 }
 
-/* Sets `reader->page` to the code page that the options name. If they name no encoding and the text
- * is not UTF-8, the code page is guessed. */
-static void choose_code_page(struct csv_reader *reader, const struct fc_workbook_options *options)
+/* Returns the code page that the options name, or NULL for UTF-8. If they name no encoding and the
+ * text is not UTF-8, the code page is guessed. */
+static const char *choose_code_page(struct fc_workbook_builder *builder, struct fc_span text,
+                                    const struct fc_workbook_options *options,
+                                    struct fc_code_page_guess *guess)
 {
     const char *name = options->encoding;
     if (name && strncasecmp(name, "utf", 3) != 0) {
-        reader->page = fc_code_page_named(name);
-        if (!reader->page)
-            fc_table_builder_fail(reader->builder, "encoding", 0,
+        const char *page = fc_code_page_named(name);
+        if (!page)
+            fc_table_builder_fail(builder, "encoding", 0,
                                   "unknown encoding \"%.40s\": expected utf-8, " FC_CODE_PAGE_NAMES,
                                   name);
-    } else if (!name && !is_mostly_utf8(reader->text)) {
-        reader->page = fc_code_page_detect(reader->text, options->language);
-        reader->builder->book->guessed_encoding = reader->page->name;
+        return page;
     }
+    if (!name && !is_mostly_utf8(text))
+        builder->err = fc_code_page_detect(text, options->language, guess);
+    return guess->name;
 }
 
 void fc_table_read_csv(struct fc_workbook_builder *builder, struct fc_span bytes,
                        const struct fc_workbook_options *options)
 {
     struct fc_spill_text converted = {};
-    struct csv_reader reader = {.builder = builder};
+    struct fc_code_page_guess guess = {};
     size_t bom_len = 0;
-    enum fc_encoding encoding = detect_encoding(bytes, &bom_len);
+    const enum fc_encoding unicode = detect_encoding(bytes, &bom_len);
+    struct fc_span text = fc_span_from(bytes, bom_len);
+    const char *encoding = nullptr;
+    if (unicode != FC_ENCODING_UTF8)
+        encoding = fc_encoding_name(unicode);
+    else if (bom_len == 0)
+        encoding = choose_code_page(builder, text, options, &guess);
     builder->book->is_csv = true;
-    if (bytes.len > bom_len)
-        reader.text = fc_span(bytes.data + bom_len, bytes.len - bom_len);
-    if (encoding != FC_ENCODING_UTF8) {
-        builder->err = decode_utf16(encoding, reader.text, &converted);
-        reader.text = fc_spill_text_span(&converted);
+    builder->book->guessed_encoding = guess.name;
+    if (encoding) {
+        builder->err = fc_decode_large_as(encoding, text, &converted);
+        text = fc_spill_text_span(&converted);
     }
 
     /* Ignore trailing NULs and DOS end-of-file marks. */
-    while (reader.text.len > 0 && (reader.text.data[reader.text.len - 1] == 0 ||
-                                   reader.text.data[reader.text.len - 1] == FC_CTRL_Z))
-        reader.text.len--;
-    if (reader.text.len > 0 && memchr(reader.text.data, 0, reader.text.len))
+    while (text.len > 0 && (text.data[text.len - 1] == 0 || text.data[text.len - 1] == FC_CTRL_Z))
+        text.len--;
+    if (text.len > 0 && memchr(text.data, 0, text.len))
         fc_table_builder_fail(builder, "unreadable", 0,
                               "this is not a text file: save the table as .xlsx, .ods or CSV");
 
-    if (encoding == FC_ENCODING_UTF8 && bom_len == 0)
-        choose_code_page(&reader, options);
+    struct csv_reader reader = {.builder = builder, .text = text};
     if (builder->err == FC_OK && !read_separator_hint(&reader))
         reader.separator = detect_separator(&reader, options->is_heading);
     read_rows(&reader, SIZE_MAX);

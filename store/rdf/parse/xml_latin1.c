@@ -2,8 +2,9 @@
 #include <string.h>
 #include <strings.h>
 
-#include "store/rdf/graph/characters.h"
 #include "store/rdf/parse/xml_repair.h"
+#include "store/util/ascii.h"
+#include "store/util/text_encoding.h"
 
 /* If the XML declaration names a Latin-1 encoding, returns the span from "encoding" to the closing
  * quote. Otherwise returns an empty span. */
@@ -33,50 +34,49 @@ static struct fc_span find_latin_declaration(struct fc_span text)
     return fc_span(nullptr, 0);
 }
 
-/* Converts the text byte by byte. The text may be several concatenated files, each with its own XML
- * declaration. `declaration` is the encoding="..." of the current file. It is empty if that file is
- * not Latin-1, whose bytes are then copied unchanged. If the first file is not Latin-1, nothing is
- * written. */
+/* The text may be several concatenated files. Returns it up to the next XML declaration. */
+static struct fc_span first_file(struct fc_span text)
+{
+    static constexpr char start[] = "<?xml";
+    struct fc_span rest = fc_span_from(text, 1);
+    const uint8_t *found;
+    while ((found = memmem(rest.data, rest.len, start, strlen(start)))) {
+        rest = fc_span_from(rest, (size_t)(found - rest.data) + strlen(start));
+        if (rest.len > 0 && fc_ascii_space(rest.data[0]))
+            return fc_span_head(text, (size_t)(found - text.data));
+    }
+    return text;
+}
+
+/* Appends one file, converted if it declares Latin-1. */
+static enum fc_err append_file(struct fc_span file, struct fc_spill_text *out)
+{
+    const struct fc_span declaration = find_latin_declaration(file);
+    if (declaration.len == 0)
+        return fc_spill_text_add(out, file);
+
+    /* Windows-1252 serves for ISO-8859-1 too, whose control characters from 0x80 to 0x9f are never
+     * what the author meant. */
+    static constexpr char encoding[] = "windows-1252";
+    const size_t start = (size_t)(declaration.data - file.data);
+    enum fc_err err = fc_decode_large_as(encoding, fc_span_head(file, start), out);
+    /* Blank out encoding="...", which is no longer true of the output. */
+    for (size_t i = 0; i < declaration.len && err == FC_OK; i++)
+        err = fc_spill_text_add(out, fc_span_str(" "));
+    if (err == FC_OK)
+        err = fc_decode_large_as(encoding, fc_span_from(file, start + declaration.len), out);
+    return err;
+}
+
 enum fc_err fc_xml_text_from_latin(struct fc_span text, struct fc_spill_text *out)
 {
-    /* The characters that Windows-1252 has at 0x80 to 0x9f. They are used for ISO-8859-1 too, since
-     * its control characters in that range are never what the author meant. */
-    static const uint16_t windows[32] = {
-        0x20ac, 0xfffd, 0x201a, 0x192,  0x201e, 0x2026, 0x2020, 0x2021, 0x2c6,  0x2030, 0x160,
-        0x2039, 0x152,  0xfffd, 0x17d,  0xfffd, 0xfffd, 0x2018, 0x2019, 0x201c, 0x201d, 0x2022,
-        0x2013, 0x2014, 0x2dc,  0x2122, 0x161,  0x203a, 0x153,  0xfffd, 0x17e,  0x178};
-    enum { PIECE_BYTES = 64 * 1024 };
-    struct fc_span declaration = find_latin_declaration(text);
-    if (declaration.len == 0)
+    if (find_latin_declaration(text).len == 0)
         return FC_OK;
-
-    struct fc_buf piece = {};
     enum fc_err err = FC_OK;
-    for (size_t i = 0; i < text.len && err == FC_OK; i++) {
-        const uint8_t *at = text.data + i;
-        uint32_t code = *at;
-        /* Another XML declaration starts a concatenated file. */
-        if (code == '<' && text.len - i > 5 && memcmp(at, "<?xml", 5) == 0 && fc_ascii_space(at[5]))
-            declaration = find_latin_declaration(fc_span(at, text.len - i));
-        /* Blank out encoding="...", which is no longer true of the output. */
-        if (declaration.len > 0 && at >= declaration.data &&
-            at < declaration.data + declaration.len)
-            code = ' ';
-        if (code >= 0x80 && code < 0xa0)
-            code = windows[code - 0x80];
-        if (declaration.len > 0)
-            fc_char_append(&piece, code);
-        else
-            fc_buf_append(&piece, at, 1); /* this file is not Latin-1 */
-
-        /* Pass the output on when a piece is full, and at the end. */
-        if (piece.len < PIECE_BYTES && i + 1 < text.len)
-            continue;
-        err = fc_buf_check(&piece);
-        if (err == FC_OK)
-            err = fc_spill_text_add(out, fc_buf_span(&piece));
-        fc_buf_clear(&piece);
+    while (text.len > 0 && err == FC_OK) {
+        const struct fc_span file = first_file(text);
+        err = append_file(file, out);
+        text = fc_span_from(text, file.len);
     }
-    fc_buf_finish(&piece);
     return err;
 }

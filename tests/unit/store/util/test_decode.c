@@ -58,6 +58,45 @@ static void what_does_not_belong_to_a_text_is_left_out(void **state)
     fc_buf_finish(&hold);
 }
 
+static void code_pages_are_converted(void **state)
+{
+    (void)state;
+    static const struct {
+        const char *encoding, *bytes, *text;
+    } rows[] = {
+        {"windows-1252", "\x93K\xf6ln\x94 5 \x80", "“Köln” 5 €"},
+        {"windows-1250", "\x84\xa3\xf3\x64\x9f\x94", "„Łódź”"},
+        {"windows-1257", "R\xeega", "Rīga"},
+        {"windows-1253", "\xa2\xf1\xf4\xe1", "Άρτα"},
+        {"windows-1251", "\xb9 5 \x88", "№ 5 €"},
+        {"iso-8859-2", "\xa6l\xb1sk", "Śląsk"},
+        {"windows-1252", "x\x81y\x9d", "x\uFFFDy\uFFFD"}, /* bytes that are not assigned */
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        struct fc_buf text = {};
+        assert_int_equal(fc_decode_as(rows[i].encoding, fc_span_str(rows[i].bytes), &text), FC_OK);
+        if (!fc_span_eq(fc_buf_span(&text), fc_span_str(rows[i].text)))
+            fail_msg("row %zu: %.*s", i, (int)text.len, (const char *)text.data);
+        fc_buf_finish(&text);
+    }
+}
+
+static void long_texts_keep_every_character(void **state)
+{
+    (void)state;
+    struct fc_buf utf16 = {}, expected = {};
+    struct fc_spill_text text = {};
+    for (int i = 0; i < 30000; i++) { /* the odd length puts characters across the pieces' ends */
+        fc_buf_append(&utf16, "x\0\x3d\xd8\x00\xde", 6);
+        fc_buf_text(&expected, "x\xf0\x9f\x98\x80");
+    }
+    assert_int_equal(fc_decode_large_as("UTF-16LE", fc_buf_span(&utf16), &text), FC_OK);
+    assert_true(fc_span_eq(fc_spill_text_span(&text), fc_buf_span(&expected)));
+    fc_spill_text_finish(&text);
+    fc_buf_finish(&utf16);
+    fc_buf_finish(&expected);
+}
+
 static void gzip_is_unpacked_by_others(void **state)
 {
     (void)state;
@@ -89,6 +128,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(what_does_not_belong_to_a_text_is_left_out),
+        cmocka_unit_test(code_pages_are_converted),
+        cmocka_unit_test(long_texts_keep_every_character),
         cmocka_unit_test(gzip_is_unpacked_by_others),
     };
     return cmocka_run_group_tests(tests, nullptr, nullptr);
