@@ -2,6 +2,7 @@
 
 #include "sim/import/builder.h"
 #include "store/util/ascii.h"
+#include "store/util/csv.h"
 #include "store/util/list.h"
 
 void fc_delimited_finish(struct fc_delimited_reader *reader)
@@ -15,70 +16,42 @@ static bool is_blank(uint8_t c)
     return c == ' ' || c == '\t';
 }
 
-/* The length of the separator at the start of `text`, or 0. */
-static size_t separator_at(const struct fc_delimited_reader *reader, struct fc_span text)
+/* Returns a field's value. The buffer has space for the whole line, so earlier fields do not
+ * move. */
+static struct fc_span value_of(struct fc_delimited_reader *reader, struct fc_csv_field field)
 {
-    const char *separator = reader->separator;
-    if (text.len == 0)
-        return 0;
-    if (separator[0] == ' ' && !separator[1])
-        return is_blank(text.data[0]) ? 1 : 0;
-    if (text.data[0] != (uint8_t)separator[0])
-        return 0;
-    return fc_span_begins(text, fc_span_str(separator)) ? strlen(separator) : 0;
-}
-
-/* The length of the quoted field at the start of `text`, with its quotes; 0: it is not quoted. */
-static size_t quoted_len(const struct fc_delimited_reader *reader, struct fc_span text)
-{
-    for (size_t at = 1; at < text.len && text.data[0] == '"'; at++) {
-        if (text.data[at] != '"')
-            continue;
-        /* A doubled quote stands for a literal one, and does not close the field. */
-        if (at + 1 < text.len && text.data[at + 1] == '"') {
-            at++;
-            continue;
-        }
-        struct fc_span rest = fc_span_from(text, at + 1);
-        bool ends_field = rest.len == 0 || is_blank(rest.data[0]) || separator_at(reader, rest);
-        return ends_field ? at + 1 : 0;
-    }
-    return 0;
-}
-
-/* Removes the outer quotes and turns "" into ". The buffer has space for the whole line, so earlier
- * fields do not move. */
-static struct fc_span unquote(struct fc_delimited_reader *reader, struct fc_span quoted)
-{
-    size_t start = reader->unquoted.len;
-    for (size_t at = 1; at + 1 < quoted.len; at += quoted.data[at] == '"' ? 2 : 1)
-        reader->unquoted.data[reader->unquoted.len++] = quoted.data[at];
-    return fc_span(reader->unquoted.data + start, reader->unquoted.len - start);
+    if (!field.is_quoted)
+        return fc_ascii_trim(field.text);
+    uint8_t *copy = reader->unquoted.data + reader->unquoted.len;
+    memcpy(copy, field.text.data, field.text.len);
+    const size_t len = fc_csv_unquote(copy, field.text.len);
+    reader->unquoted.len += len;
+    return fc_ascii_trim(fc_span(copy, len));
 }
 
 /* Removes one field from the start of `line`, up to the separator. */
 static struct fc_span take_field(struct fc_delimited_reader *reader, struct fc_span *line)
 {
-    size_t quoted = quoted_len(reader, *line), len = quoted;
+    struct fc_csv_field field = {.text = *line};
     /* NetworkX writes a dictionary of attributes after the two ends of an edge. It may contain
      * separators, so the whole rest of the line is one field. */
     if (reader->count >= 2 && (fc_ascii_begins(*line, "{'") || fc_ascii_begins(*line, "{\"")))
-        len = line->len;
-    while (len < line->len && !separator_at(reader, fc_span_from(*line, len)))
-        len++;
+        line->len = 0;
+    else
+        field = fc_csv_take_field(line, reader->separator);
 
-    struct fc_span field = fc_span(line->data, len);
-    *line = fc_span_from(*line, len);
-    if (quoted > 0)
-        return fc_ascii_trim(unquote(reader, fc_span(field.data, quoted)));
-
-    /* Within an unquoted field, " # " starts a comment that runs to the end of the line. */
-    const uint8_t *comment = len > 3 ? memmem(field.data, len, " # ", 3) : nullptr;
+    /* Outside quotation marks, " # " starts a comment that runs to the end of the line. */
+    const uint8_t *comment =
+        field.is_quoted ? nullptr : memmem(field.text.data, field.text.len, " # ", 3);
     if (comment) {
-        field.len = (size_t)(comment - field.data);
+        field.text.len = (size_t)(comment - field.text.data);
+        struct fc_span before_comment = field.text;
+        const struct fc_csv_field alone = fc_csv_take_field(&before_comment, reader->separator);
+        if (alone.is_quoted)
+            field = alone;
         line->len = 0;
     }
-    return fc_ascii_trim(field);
+    return value_of(reader, field);
 }
 
 /* Fills `fields`. Returns false if all are empty, or when out of memory. */
@@ -87,7 +60,7 @@ static bool split_line(struct fc_delimited_reader *reader, struct fc_span line)
     bool split_at_blanks = strcmp(reader->separator, " ") == 0, has_content = false;
     reader->count = 0;
 
-    /* Reserve space for unquote. */
+    /* Reserve space for value_of. */
     fc_buf_clear(&reader->unquoted);
     reader->failed = !fc_buf_extend(&reader->unquoted, line.len);
     reader->unquoted.len = 0;
@@ -95,7 +68,7 @@ static bool split_line(struct fc_delimited_reader *reader, struct fc_span line)
     while (!reader->failed) {
         /* Skip the blanks before the field, but not a tab or space that starts the separator. */
         while (line.len > 0 && is_blank(line.data[0]) &&
-               (split_at_blanks || !separator_at(reader, line)))
+               (split_at_blanks || !fc_span_has_at(line, 0, reader->separator)))
             line = fc_span_from(line, 1);
         /* Trailing blanks end the row, but any other trailing separator gives an empty field. */
         if (line.len == 0 && split_at_blanks)
@@ -111,30 +84,16 @@ static bool split_line(struct fc_delimited_reader *reader, struct fc_span line)
         struct fc_span field = take_field(reader, &line);
         reader->fields[reader->count++] = field;
         has_content |= field.len > 0;
-        if (line.len == 0)
+        if (!fc_csv_take_separator(&line, reader->separator))
             break;
-        line = fc_span_from(line, separator_at(reader, line));
     }
     return has_content && !reader->failed;
-}
-
-/* Lines end in LF, CRLF or CR. */
-static struct fc_span take_line(struct fc_span *rest)
-{
-    size_t len = 0;
-    while (len < rest->len && rest->data[len] != '\n' && rest->data[len] != '\r')
-        len++;
-    struct fc_span line = fc_span(rest->data, len);
-    *rest = fc_span_from(*rest, len);
-    if (rest->len > 0)
-        *rest = fc_span_from(*rest, fc_ascii_begins(*rest, "\r\n") ? 2 : 1);
-    return line;
 }
 
 bool fc_delimited_next_row(struct fc_delimited_reader *reader)
 {
     while (reader->rest.len > 0 && !reader->failed) {
-        reader->raw = take_line(&reader->rest);
+        reader->raw = fc_csv_take_line(&reader->rest);
         reader->line++;
         struct fc_span trimmed = fc_ascii_trim(reader->raw);
         if (trimmed.len == 0 || (reader->line == 1 && fc_ascii_begins(trimmed, "sep=")))

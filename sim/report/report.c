@@ -12,6 +12,7 @@
 #include "sim/report/labels.h"
 #include "sim/results/results.h"
 #include "store/util/append.h"
+#include "store/util/csv.h"
 #include "store/util/os/file.h"
 
 /* What a file may take up in the page. Tables of more have every nth row shown; a list of changes
@@ -154,12 +155,12 @@ static enum fc_err check_header(const char *path, const char *line, const struct
 
 static uint32_t fields_of(const char *line)
 {
-    uint32_t fields = 1;
-    bool quoted = false;
-    for (; *line; line++) {
-        quoted = *line == '"' ? !quoted : quoted;
-        fields += *line == ',' && !quoted;
-    }
+    struct fc_span rest = fc_span_str(line);
+    uint32_t fields = 0;
+    do {
+        (void)fc_csv_take_field(&rest, ",");
+        fields++;
+    } while (fc_csv_take_separator(&rest, ","));
     return fields;
 }
 

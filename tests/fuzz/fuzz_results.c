@@ -3,7 +3,7 @@
 
 #include "sim/report/join.h"
 #include "sim/results/csv.h"
-#include "tests/support/csv.h"
+#include "store/util/csv.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
@@ -30,31 +30,17 @@ out:
     fc_buf_finish(&twice);
 }
 
-static void rows(struct fc_span text)
+/* Any text is written as one field, which is read back whole. */
+static void field(struct fc_span text)
 {
-    struct fc_csv *csv = malloc(sizeof *csv), *again = malloc(sizeof *again);
     struct fc_buf out = {0};
-    if (!csv || !again)
+    fc_csv_span(&out, text);
+    struct fc_span rest = fc_buf_span(&out);
+    const struct fc_csv_field read = fc_csv_take_field(&rest, ",");
+    const size_t len = read.is_quoted ? fc_csv_unquote(out.data + 1, read.text.len) : read.text.len;
+    if (read.is_unclosed || rest.len > 0 || len != text.len)
         abort();
-    fc_csv_init(csv, text);
-    while (fc_csv_next(csv) == FC_OK) {
-        fc_buf_clear(&out);
-        for (uint32_t i = 0; i < csv->count; i++)
-            fc_csv_span(&out, csv->fields[i]);
-        fc_csv_end(&out);
-        fc_csv_init(again, fc_buf_span(&out));
-        enum fc_err err = fc_csv_next(again);
-        if (err == FC_E_BOUND) /* quotes have made it longer */
-            continue;
-        if (err != FC_OK || again->count != csv->count)
-            abort();
-        for (uint32_t i = 0; i < csv->count; i++)
-            if (csv->fields[i].len != again->fields[i].len)
-                abort();
-    }
     fc_buf_finish(&out);
-    free(csv);
-    free(again);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -63,7 +49,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct fc_buf out = {0};
     uint32_t line;
     summary(fc_span(data, size));
-    rows(fc_span(data, size));
+    field(fc_span(data, size));
     if (fc_join_add(&join, fc_span(data, size), &line) == FC_OK &&
         fc_join_finish_groups(&join) == FC_OK)
         fc_join_write_csv(&join, &out);

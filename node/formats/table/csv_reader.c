@@ -1,9 +1,10 @@
-/* CSV reader: RFC 4180 and the dialects of spreadsheet programs. */
+/* Reads a CSV file into a workbook, and detects its encoding and separator. */
 #include <strings.h>
 
 #include "node/formats/table/builder.h"
 #include "node/formats/table/code_page.h"
 #include "store/util/ascii.h"
+#include "store/util/csv.h"
 #include "store/util/pack.h"
 #include "store/util/text_encoding.h"
 
@@ -11,72 +12,22 @@ enum { SAMPLE_BYTES = 64 * 1024 };
 
 struct csv_reader {
     struct fc_workbook_builder *builder;
-    struct fc_span text;
-    uint8_t separator;
-    size_t at; /* the offset of the next byte in `text` */
+    struct fc_span rest; /* the unread text */
+    char separator[2];
     uint32_t row;
     struct fc_buf cell; /* the current one */
 };
 
-static bool ends_cell(const struct csv_reader *reader, size_t at)
-{
-    return at == reader->text.len || reader->text.data[at] == reader->separator ||
-           reader->text.data[at] == '\n' || reader->text.data[at] == '\r';
-}
-
-/* Reads quoted text, from its opening quotation mark to just after the closing one. */
-static void read_quoted(struct csv_reader *reader)
-{
-    reader->at++;
-    while (reader->builder->err == FC_OK) {
-        const uint8_t *start = reader->text.data + reader->at;
-        const uint8_t *quote = memchr(start, '"', reader->text.len - reader->at);
-        if (!quote) {
-            fc_table_builder_fail(reader->builder, "unreadable", reader->row,
-                                  "a quotation mark is not closed: add the missing one");
-            return;
-        }
-        size_t len = (size_t)(quote - start);
-        reader->at += len + 1;
-        /* Two quotation marks in a row stand for one literal mark, and do not end the text. */
-        bool doubled = reader->at < reader->text.len && reader->text.data[reader->at] == '"';
-        fc_table_builder_append(reader->builder, &reader->cell,
-                                fc_span(start, doubled ? len + 1 : len));
-        if (!doubled)
-            return;
-        reader->at++;
-    }
-}
-
-/* Reads a cell up to its separator. If more text follows a quoted part, as in `"Open" data`, the
- * cell is read as unquoted text. */
 static void read_cell(struct csv_reader *reader)
 {
-    size_t start = reader->at, quote = reader->at;
-    const uint8_t *text = reader->text.data;
+    const struct fc_csv_field field = fc_csv_take_field(&reader->rest, reader->separator);
+    if (field.is_unclosed)
+        fc_table_builder_fail(reader->builder, "unreadable", reader->row,
+                              "a quotation mark is not closed: add the missing one");
     fc_buf_clear(&reader->cell);
-    while (quote < reader->text.len && text[quote] == ' ')
-        quote++;
-    if (quote < reader->text.len && text[quote] == '"') {
-        reader->at = quote;
-        read_quoted(reader);
-        size_t end = reader->at;
-        while (reader->at < reader->text.len && text[reader->at] == ' ')
-            reader->at++;
-        if (reader->builder->err != FC_OK || ends_cell(reader, reader->at))
-            return;
-        /* Text follows the closing quotation mark. If the quoted part spanned several lines, the
-         * real closing mark is probably missing, and the mark that was found opens a later cell. */
-        if (memchr(text + start, '\n', end - start))
-            fc_table_builder_fail(reader->builder, "unreadable", reader->row,
-                                  "a quotation mark is not closed: add the missing one");
-        fc_buf_clear(&reader->cell);
-    }
-
-    while (!ends_cell(reader, reader->at))
-        reader->at++;
-    fc_table_builder_append(reader->builder, &reader->cell,
-                            fc_span(text + start, reader->at - start));
+    fc_table_builder_append(reader->builder, &reader->cell, field.text);
+    if (field.is_quoted)
+        reader->cell.len = fc_csv_unquote(reader->cell.data, reader->cell.len);
 }
 
 /* Turns ="007" into 007. Such formulas keep a spreadsheet program from reformatting text. */
@@ -108,22 +59,13 @@ static void read_row(struct csv_reader *reader)
 {
     struct fc_workbook *book = reader->builder->book;
     uint32_t column = 0;
-    uint8_t end;
     reader->row++;
     do {
         read_cell(reader);
         store_cell(reader, column++);
-        end = '\n';
-        if (reader->at < reader->text.len)
-            end = reader->text.data[reader->at++];
-    } while (end == reader->separator && reader->builder->err == FC_OK);
-
-    /* Some programs write CR CR LF. */
-    if (end == '\r' && reader->text.len - reader->at >= 2 &&
-        memcmp(reader->text.data + reader->at, "\r\n", 2) == 0)
-        reader->at++;
-    if (end == '\r' && reader->at < reader->text.len && reader->text.data[reader->at] == '\n')
-        reader->at++;
+    } while (reader->builder->err == FC_OK &&
+             fc_csv_take_separator(&reader->rest, reader->separator));
+    (void)fc_csv_take_line(&reader->rest);
 
     /* Record the row's width, unless the builder dropped the row because all its cells were
      * empty. */
@@ -135,7 +77,7 @@ static void read_rows(struct csv_reader *reader, size_t rows_max)
 {
     /* A CSV file is a single worksheet, which has no name and is not hidden. */
     fc_table_builder_begin_worksheet(reader->builder, 0, false);
-    while (reader->at < reader->text.len && reader->builder->err == FC_OK &&
+    while (reader->rest.len > 0 && reader->builder->err == FC_OK &&
            reader->builder->book->row_count < rows_max)
         read_row(reader);
     fc_buf_finish(&reader->cell);
@@ -167,24 +109,23 @@ static uint64_t score_rows(const struct fc_workbook *book, bool (*is_heading)(co
 }
 
 /* Parses a sample with each possible separator, and returns the one that scores best. */
-static uint8_t detect_separator(const struct csv_reader *reader,
-                                bool (*is_heading)(const char *text))
+static char detect_separator(const struct csv_reader *reader, bool (*is_heading)(const char *text))
 {
-    uint8_t best = ',';
+    char best = ',';
     uint64_t best_score = 0;
     for (const char *separator = ",;\t|"; *separator; separator++) {
         struct fc_workbook book = {};
         struct fc_workbook_builder builder = {.book = &book};
-        struct csv_reader trial = {
-            .builder = &builder, .text = reader->text, .separator = (uint8_t)*separator};
-        trial.text.len = trial.text.len < SAMPLE_BYTES ? trial.text.len : SAMPLE_BYTES;
+        struct csv_reader trial = {.builder = &builder,
+                                   .rest = fc_span_head(reader->rest, SAMPLE_BYTES),
+                                   .separator = {*separator}};
         read_rows(&trial, FC_HEADING_ROWS);
         uint64_t score = score_rows(&book, is_heading, best_score);
         if (builder.err == FC_E_NOMEM)
             reader->builder->err = FC_E_NOMEM;
         if (score > best_score) {
             best_score = score;
-            best = trial.separator;
+            best = *separator;
         }
         fc_table_builder_finish(&builder);
         fc_workbook_finish(&book);
@@ -196,22 +137,16 @@ static uint8_t detect_separator(const struct csv_reader *reader,
  * quoted. Returns whether it was there. */
 static bool read_separator_hint(struct csv_reader *reader)
 {
-    const uint8_t *text = reader->text.data;
-    const size_t len = reader->text.len, prefix_len = strlen("sep=");
-    size_t at = len > 0 && text[0] == '"' ? 1 : 0;
+    const uint8_t *text = reader->rest.data;
+    const size_t len = reader->rest.len, prefix_len = strlen("sep=");
+    const size_t at = len > 0 && text[0] == '"' ? 1 : 0;
     if (len < at + strlen("sep=;\n") || !fc_ascii_begins(fc_span(text + at, prefix_len), "sep="))
         return false;
     const uint8_t separator = text[at + prefix_len];
     if (separator >= 0x80 || strchr("\"\r\n", separator))
         return false;
-    reader->separator = separator;
-
-    /* Skip to the next line. */
-    while (at < len && text[at] != '\r' && text[at] != '\n')
-        at++;
-    if (at + 1 < len && text[at] == '\r' && text[at + 1] == '\n')
-        at++;
-    reader->at = at < len ? at + 1 : at;
+    reader->separator[0] = (char)separator;
+    (void)fc_csv_take_line(&reader->rest);
     return true;
 }
 
@@ -300,9 +235,9 @@ void fc_table_read_csv(struct fc_workbook_builder *builder, struct fc_span bytes
         fc_table_builder_fail(builder, "unreadable", 0,
                               "this is not a text file: save the table as .xlsx, .ods or CSV");
 
-    struct csv_reader reader = {.builder = builder, .text = text};
+    struct csv_reader reader = {.builder = builder, .rest = text};
     if (builder->err == FC_OK && !read_separator_hint(&reader))
-        reader.separator = detect_separator(&reader, options->is_heading);
+        reader.separator[0] = detect_separator(&reader, options->is_heading);
     read_rows(&reader, SIZE_MAX);
     fc_spill_text_finish(&converted);
 }

@@ -127,6 +127,8 @@ static void edge_lists_have_any_separator(void **state)
         {"San Jose\tLyon, FR\t7ms\n", "edges: San Jose-Lyon, FR=7000", ""},
         {"a,x b,y 7\n", "edges: a,x-b,y=7", "latency-unit"},
         {"\"a \"\"1\"\"\" \"b c\" 1ms\n", "edges: a \"1\"-b c=1000", ""},
+        {"\"a\",\"b\" # a link\n", "edges: a-b=10000", "default-latency"},
+        {"\"Open\" net,b,1ms\n", "edges: \"Open\" net-b=1000", ""},
         {"a:b\nb:c\n", "edges: a-b=10000 b-c=10000", "default-latency"},
         {"h:1 h:2\n", "edges: h:1-h:2=10000", "default-latency"},
         {"a -> b\n", "edges: a-b=10000", "default-latency"},

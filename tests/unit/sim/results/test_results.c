@@ -12,7 +12,6 @@
 #include <cmocka.h>
 
 #include "sim/results/results.h"
-#include "tests/support/csv.h"
 #include "tests/support/tempdir.h"
 
 static struct fc_results *start(uint32_t nodes, const char *events)
@@ -282,9 +281,7 @@ static void files_say_what_was_measured(void **state)
 {
     char *dir = tempdir_create(), *events = tempdir_path(dir, "events.jsonl"), *text;
     struct fc_summary summary, again;
-    struct fc_csv *csv = malloc(sizeof *csv);
     (void)state;
-    assert_non_null(csv);
     struct fc_results *results = start(3, events);
     assert_true(fc_results_wants_events(results));
     fill(results);
@@ -293,20 +290,10 @@ static void files_say_what_was_measured(void **state)
     assert_int_equal(fc_results_write(results, &summary, fc_span_str("seed: 1\n"), dir), FC_OK);
 
     text = text_of(dir, "nodes.csv");
-    fc_csv_init(csv, fc_span_str(text));
-    assert_int_equal(fc_csv_next(csv), FC_OK);
-    assert_int_equal(fc_csv_next(csv), FC_OK);
-    assert_true(fc_span_eq(csv->fields[1], fc_span_str("</script><b>\"A\", Ltd ")));
-    assert_true(fc_span_eq(csv->fields[3], fc_span_str("52.520000")));
-    assert_true(fc_span_eq(csv->fields[4], fc_span_str("-13.405000")));
-    assert_int_equal(fc_csv_next(csv), FC_OK);
-    assert_true(fc_span_eq(csv->fields[1], fc_span_str("Ærø ☃")));
-    assert_true(fc_span_eq(csv->fields[3], fc_span_str("-0.500000")));
-    assert_int_equal(fc_csv_next(csv), FC_OK);
-    assert_true(fc_span_eq(csv->fields[1], fc_span_str("node-2")));
-    assert_int_equal(csv->fields[3].len, 0);
-    assert_int_equal(csv->fields[4].len, 0);
-    assert_int_equal(fc_csv_next(csv), FC_E_MISSING);
+    assert_non_null(strstr(text, "\n0,\"</script><b>\"\"A\"\", Ltd \",DE,52.520000,-13.405000,"));
+    assert_non_null(strstr(text, "\n1,Ærø ☃,DK,-0.500000,"));
+    assert_non_null(strstr(text, "\n2,node-2,,,,"));
+    assert_null(strstr(text, "\n3,"));
     free(text);
 
     text = text_of(dir, "deltas.csv");
@@ -341,7 +328,6 @@ static void files_say_what_was_measured(void **state)
     fc_results_destroy(results);
     tempdir_destroy(dir);
     free(events);
-    free(csv);
 }
 
 /* Every file and column that is written is described, and nothing else is. */

@@ -12,7 +12,6 @@
 #include "sim/report/join.h"
 #include "sim/results/csv.h"
 #include "sim/results/histogram.h"
-#include "tests/support/csv.h"
 
 static void near(double value, double expected, double within)
 {
@@ -192,7 +191,6 @@ static void runs_are_joined_over_seeds(void **state)
 static void rows_keep_their_fields(void **state)
 {
     struct fc_buf out = {0};
-    struct fc_csv *csv = malloc(sizeof *csv);
     (void)state;
     fc_csv_text(&out, "");
     fc_csv_text(&out, "a,\"b\"\r\n\tc");
@@ -202,26 +200,10 @@ static void rows_keep_their_fields(void **state)
     fc_csv_uint(&out, UINT64_MAX);
     fc_csv_micro(&out, -1);
     fc_csv_end(&out);
-    fc_csv_init(csv, fc_buf_span(&out));
-    assert_int_equal(fc_csv_next(csv), FC_OK);
-    static const char *const expected[] = {"",      "a,\"b\"   c",          "",         "",
-                                           "0.123", "18446744073709551615", "-0.000001"};
-    assert_int_equal(csv->count, 7);
-    for (size_t i = 0; i < 7; i++)
-        assert_true(fc_span_eq(csv->fields[i], fc_span_str(expected[i])));
-    assert_int_equal(fc_csv_next(csv), FC_E_MISSING);
-    static const char *const wrong[] = {"a\"b\n", "\"a\n", "\"a\"b\n", "\"a"};
-    for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
-        fc_csv_init(csv, fc_span_str(wrong[i]));
-        assert_int_equal(fc_csv_next(csv), FC_E_FORMAT);
-    }
-    fc_buf_clear(&out);
-    for (int i = 0; i < FC_CSV_COLUMNS_MAX; i++)
-        fc_buf_append(&out, ",", 1);
-    fc_csv_init(csv, fc_buf_span(&out));
-    assert_int_equal(fc_csv_next(csv), FC_E_BOUND);
+    fc_buf_append(&out, "", 1);
+    assert_string_equal((const char *)out.data,
+                        "\"\",\"a,\"\"b\"\"   c\",,,0.123,18446744073709551615,-0.000001\n");
     fc_buf_finish(&out);
-    free(csv);
 }
 
 static void buckets_cover_every_value_once(void **state)
