@@ -10,7 +10,6 @@
 #include "node/formats/convert/schema_org_documents.h"
 #include "node/formats/input/archive.h"
 #include "node/formats/input/catalogue_file.h"
-#include "node/formats/input/failure_cause.h"
 #include "node/ingest/crawl/newest.h"
 #include "store/model/document/text.h"
 #include "store/rdf/contexts/contexts.h"
@@ -238,9 +237,6 @@ static enum fc_err convert_in_memory(struct conversion *conversion, enum fc_rdf_
         if (err == FC_OK || conversion->write_failed)
             err = write_err;
     }
-    /* If the input is not RDF at all, report what it appears to be. */
-    if (err == FC_E_FORMAT && !conversion->wrote_statements && !conversion->input->format.syntax)
-        (void)fc_cause_not_rdf(fc_buf_span(&conversion->prefix), &conversion->error);
     fc_rdf_destroy(rdf);
     return err;
 }

@@ -16,7 +16,7 @@
 #include "node/formats/convert/sheet.h"
 #include "node/formats/dcat_import/split.h"
 #include "node/formats/input/catalogue_file.h"
-#include "node/formats/input/failure_cause.h"
+#include "node/formats/input/no_entries.h"
 #include "node/formats/table/workbook.h"
 #include "node/ingest/import/dkan_keys.h"
 #include "node/ingest/import/unnamed_keys.h"
@@ -333,7 +333,7 @@ static enum fc_exit explain_nothing(struct work *work, const struct input *input
     char cause[400];
     bool fails = status != FC_EXIT_REFUSED && work->has_text && work->report.counts.deleted == 0;
     (fails ? fc_cli_warn : fc_cli_note)(work->cli, "%s: %s", input->paths[0],
-                                        fc_cause_no_entries(&work->catalogue, cause, sizeof cause));
+                                        fc_no_entries_explain(&work->catalogue, cause, sizeof cause));
     return fails && status == FC_EXIT_OK ? FC_EXIT_USAGE : status;
 }
 

@@ -13,7 +13,7 @@
 #include "node/cmd/validate/locate.h"
 #include "node/formats/convert/schema_org.h"
 #include "node/formats/dcat_import/split.h"
-#include "node/formats/input/failure_cause.h"
+#include "node/formats/input/no_entries.h"
 #include "store/core/record/part.h"
 #include "store/model/document/statements.h"
 #include "store/rdf/graph/names.h"
@@ -255,7 +255,7 @@ static void validate_catalogue(struct rule_check *check)
     fc_validate_data_add_notices(check->data, check->outcome);
     if (fc_dcat_count(catalogue->rdf) == 0)
         fc_validate_notice(check->outcome, FC_VALIDATE_UNREADABLE, "%s: %s", check->data->name,
-                           fc_cause_no_entries(catalogue, cause, sizeof cause));
+                           fc_no_entries_explain(catalogue, cause, sizeof cause));
     fc_validate_record_error(check->outcome, fc_dcat_split(catalogue->rdf, &split));
     drop_parts(check);
 }

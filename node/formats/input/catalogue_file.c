@@ -6,9 +6,10 @@
 #include "node/formats/convert/dsp_to_dcat.h"
 #include "node/formats/convert/sheet.h"
 #include "node/formats/input/archive.h"
-#include "node/formats/input/failure_cause.h"
+#include "node/formats/input/not_rdf.h"
 #include "node/formats/table/workbook.h"
 #include "store/util/bytes.h"
+#include "store/util/text/yaml.h"
 #include "store/util/text_encoding.h"
 
 bool fc_file_format_named(const char *name, struct fc_file_format *format)
@@ -70,27 +71,24 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_conve
     return err;
 }
 
-/* Reads a file that no converter claims; `text` is its decoded content. The fc_cause_* functions
- * (failure_cause.h) recognise what else it may be, and put that into `error`. */
+/* Reads a file that no converter claims; `text` is its decoded content. */
 static enum fc_err read_rdf(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
                             struct fc_span text, const struct fc_file_format *format,
                             struct fc_error *error)
 {
     const enum fc_rdf_syntax syntax = format->syntax ? format->syntax : format->otherwise;
-    if (fc_cause_not_rdf(text, error))
+    const struct fc_span name = fc_span_str(file->name);
+    if (!syntax && (fc_span_ends(name, ".yaml") || fc_span_ends(name, ".yml")) &&
+        fc_yaml_detect(text))
+        return fc_error_set(error, FC_E_FORMAT, FC_YAML_REFUSAL);
+    if (fc_not_rdf_detect(text, error))
         return FC_E_FORMAT;
     if (format->connectors && (!syntax || syntax == FC_RDF_JSON_LD) &&
         fc_dsp_to_dcat_detect(text)) {
         const struct fc_catalogue_file decoded = {file->name, file->base, text};
         return fc_dsp_to_dcat_read_saved(catalogue, &decoded, error);
     }
-    enum fc_err err =
-        fc_catalogue_add(catalogue, file->name, syntax, file->bytes, file->base, error);
-    /* If the syntax is unknown (FC_E_ARG) or fails on the first line, it may not be RDF at all. */
-    bool at_start = err == FC_E_ARG || (err == FC_E_FORMAT && error->line <= 1);
-    if (at_start && fc_cause_unparsed(text, error))
-        return FC_E_FORMAT;
-    return err;
+    return fc_catalogue_add(catalogue, file->name, syntax, file->bytes, file->base, error);
 }
 
 /* Adds a file that is not an archive. fc_decode converts its text to UTF-8. */
@@ -177,7 +175,7 @@ static bool member_is_catalogue(const char *name, struct fc_span text)
     if (!suffix)
         return fc_rdf_guess(name, text) && memmem(text.data, text.len, "ns/dcat#", 8);
     if (strcasecmp(suffix, ".xml") == 0 || strcasecmp(suffix, ".json") == 0)
-        return !fc_cause_not_rdf(text, &unused) || fc_cause_is_failed_download(text);
+        return !fc_not_rdf_detect(text, &unused) || fc_not_rdf_is_failed_download(text);
     return by_name != 0;
 }
 
@@ -211,9 +209,7 @@ static enum fc_err try_member(struct archive_import *import, const struct fc_cat
         if (!*usable && err != FC_E_NOMEM)
             report_unread(import, file->name, &error, true);
     } else if (err == FC_OK) {
-        /* These calls only put a description of the file into `error`. */
-        if (!fc_cause_not_rdf(text, &error))
-            (void)fc_cause_unparsed(text, &error);
+        (void)fc_not_rdf_detect(text, &error); /* only for its message */
         report_unread(import, file->name, &error, false);
     }
     fc_buf_finish(&decode_buffer);

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "node/formats/input/failure_cause.h"
+#include "node/ingest/crawl/bot_check.h"
 #include "node/ingest/crawl/credential.h"
 #include "node/ingest/crawl/page_files.h"
 #include "node/os/clock.h"
@@ -103,7 +103,7 @@ static void examine_error_body(struct fc_page_download *download)
     bool saved = fc_page_file_read(download->setup->folder, download->file, &body) == FC_OK;
     const struct fc_source_page page = {download->url, head->url, head->type, head->next,
                                         fc_spill_text_span(&body)};
-    download->bot_check = saved ? fc_cause_bot_check(page.body) : nullptr;
+    download->bot_check = saved ? fc_bot_check_explain(page.body) : nullptr;
     download->head.throttled |= mentions_rate_limit(page.body);
     if (saved && body.len > 0 && may_be_protocol_error(download) &&
         download->setup->harvester->recognises(&page))

@@ -17,8 +17,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/formats/input/failure_cause.h"
 #include "node/formats/lists/detect.h"
+#include "node/ingest/crawl/bot_check.h"
 #include "node/ingest/crawl/crawl.h"
 #include "node/ingest/crawl/credential.h"
 #include "node/ingest/crawl/media_type.h"
@@ -130,7 +130,7 @@ static enum fc_err probe_url(struct search *search, const char *url)
     search->unanswered = status == 0 ? search->unanswered + 1 : 0;
     /* Note whether the response is a bot protection's challenge page, or has a status that denies
      * access. Each function returns an explanation, or NULL. */
-    search->refusal = fc_cause_bot_check(page.body);
+    search->refusal = fc_bot_check_explain(page.body);
     if (!search->refusal)
         search->refusal = fc_credential_explain_refusal(discovery->credential, status);
     if (search->refusal)

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "node/formats/convert/schema_org.h"
-#include "node/formats/input/failure_cause.h"
+#include "node/ingest/crawl/bot_check.h"
 #include "node/ingest/crawl/crawl.h"
 #include "node/ingest/crawl/links.h"
 #include "node/ingest/crawl/page_list.h"
@@ -112,8 +112,8 @@ static enum fc_err examine_page(void *ctx, const struct fc_fetch_head *head, str
 
     enum fc_err err = download->harvester->read(target, &response, error);
     /* If the page is a bot protection's challenge, report that instead of the parse error. */
-    if (err == FC_E_FORMAT && fc_cause_bot_check(body))
-        (void)fc_error_set(error, err, "%s", fc_cause_bot_check(body));
+    if (err == FC_E_FORMAT && fc_bot_check_explain(body))
+        (void)fc_error_set(error, err, "%s", fc_bot_check_explain(body));
     if (err == FC_OK && download->harvester->find_next_pages)
         download->harvester->find_next_pages(target, &response, &next_pages);
     if (err == FC_OK)

@@ -14,7 +14,6 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#include "node/formats/input/failure_cause.h"
 #include "node/ingest/harvest/internal.h"
 #include "node/ingest/harvest/removed_text.h"
 #include "node/ingest/harvest/work.h"

@@ -8,13 +8,13 @@
  * `work->old_keys` and `work->new_keys` are the source's public keys before and after the harvest.
  * If the source has nothing public, `new_keys` is not filled in, and `old_keys` stays its key
  * list. */
+#include "node/formats/input/no_entries.h"
 #include "node/ingest/harvest/work.h"
 
 #include <stdlib.h>
 
 #include "node/formats/dcat_import/origins.h"
 #include "node/formats/dcat_import/split.h"
-#include "node/formats/input/failure_cause.h"
 #include "node/ingest/harvest/internal.h"
 #include "node/ingest/harvest/removed_text.h"
 #include "node/ingest/harvesters/signed_documents.h"
@@ -308,7 +308,7 @@ enum fc_err fc_work_publish(struct fc_harvest_work *work)
     /* An empty catalogue is an error, unless the source had entries before. */
     if (!work->nothing_public && !work->download.harvester->publishes_documents &&
         work->old_keys.count == 0 && fc_dcat_count(work->download.catalogue.rdf) == 0) {
-        fc_cause_no_entries(&work->download.catalogue, work->error.text, sizeof work->error.text);
+        fc_no_entries_explain(&work->download.catalogue, work->error.text, sizeof work->error.text);
         return FC_E_FORMAT;
     }
 

@@ -5,7 +5,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/formats/input/failure_cause.h"
 #include "node/os/clock.h"
 
 /* Sets the source's counters from this harvest. Some of their names need explaining:

@@ -200,7 +200,7 @@ fc solo delete https://far.example/1 >/dev/null
 printf '{"@graph":[\n{"@id":}]}' >broken.jsonld
 refused 2 "broken.jsonld:2:" fc solo import broken.jsonld
 printf 'hello' >unknown
-refused 2 'it is plain text ("hello")' fc solo import unknown
+refused 2 'cannot detect the format' fc solo import unknown
 printf '<https://a.example/> <https://b.example/> "\xff" .\n' >latin.ttl
 refused 2 "latin.ttl:1: not UTF-8" fc solo import latin.ttl
 printf '<https://a.example/> <https://b.example/> "\0" .\n' >zero.ttl

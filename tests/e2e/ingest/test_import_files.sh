@@ -75,21 +75,23 @@ counts 0 0 1 1 import elms.html --max-delete 1 --prefix urn:uuid:
 counts 0 0 1 0 import all/trees.ttl
 clear_feed
 
-# what a file is instead
+# files that are not catalogues
 is() { # WORDS NAME CONTENT
     printf '%b' "$3" >"$2"
     refused 2 "$1" fc solo import "$2"
 }
 is 'no row of headings' list.csv 'Species;URL\nTrees;https://town.example/t.csv\n'
-is 'a table' list.ttl '\xef\xbb\xbf"Species","URL"\r\n"Trees","x"\r\n'
-is 'web page ("Sign in")' catalog.rdf '<!DOCTYPE html>\n<html><head><title>Sign in</title></head></html>'
-is 'error response.*Not authorised' catalog.json '{"success": false, "error": {"message": "Not authorised"}}'
-is 'error response (AccessDenied' catalog.xml '<?xml version="1.0"?><Error><Code>AccessDenied</Code></Error>'
-is 'plain text ("502 Bad Gateway")' catalog.ttl '502 Bad Gateway\n'
+is 'list.ttl:1.* expected an IRI' list.ttl '\xef\xbb\xbf"Species","URL"\r\n"Trees","x"\r\n'
+is 'catalog.ttl:1.* expected an IRI' catalog.ttl '502 Bad Gateway\n'
+is 'cannot detect the format' notes.md 'Trees, in brief\n\nOaks, elms and limes.\n'
+is 'cannot detect the format' post.md '---\ntitle: Trees\n---\nOaks, elms and limes.\n'
+is 'cannot detect the format' catalog.ttl.xz '\xfd7zXZ\0\0'
+is 'catalog.rdf:2.* root element <html>' catalog.rdf '<!DOCTYPE html>\n<html><head><title>Sign in</title></head></html>'
+is 'root element <Error>' catalog.xml '<?xml version="1.0"?><Error><Code>AccessDenied</Code></Error>'
 is 'root element <rss>' feed.xml '<rss version="2.0"><channel><title>News</title></channel></rss>'
+is 'JSON without an @context' catalog.json '{"success": false, "error": {"message": "Not authorised"}}'
 is 'JSON without an @context' rows.json '[{"name": "Trees", "height": 3}]'
-is 'compressed with xz' catalog.ttl.xz '\xfd7zXZ\0\0'
-is 'change the class <https://www.w3.org/ns/dcat#Dataset>' https.ttl '<urn:a> a <https://www.w3.org/ns/dcat#Dataset> .'
+is 'mostly describes <https://www.w3.org/ns/dcat#Dataset>' https.ttl '<urn:a> a <https://www.w3.org/ns/dcat#Dataset> .'
 is 'mostly describes <http://rdfs.org/ns/void#Dataset>' void.ttl '<urn:a> a <http://rdfs.org/ns/void#Dataset> .'
 is 'dcat:Catalog is empty' empty.ttl '<urn:a> a <http://www.w3.org/ns/dcat#Catalog> .'
 

@@ -153,8 +153,8 @@ publishes <<<'{"@context":{"ids":"https://w3id.org/idsa/core/"},"@id":"urn:x:ids
 warns 'the IDS information model is not a known vocabulary'
 
 printf '# An API\nopenapi: 3.0.3\ninfo:\n  title: Charging\n' >api.yaml
-printf -- '---\nname: Tool\n' >publiccode
-for file in api.yaml publiccode; do
+printf -- '---\nname: Tool\n' >publiccode.yml
+for file in api.yaml publiccode.yml; do
     for command in publish import; do
         if fc solo "$command" "$file" >out 2>err; then fail "$command accepts $file"; fi
         warns 'it is YAML, which is not supported'

@@ -141,14 +141,13 @@ for refusal in '401 requires a token' '403 refused access: it may block' '451 fo
 done
 echo 403 >"$site/closed.ttl.status"
 says 'refused access.*(status 403)' fc solo source add "$url/closed.ttl" --any-address
-echo '<!DOCTYPE html><title>Just a moment...</title>' | tee "$site/$packages" >"$site/page.html"
+echo '<!DOCTYPE html><title>Just a moment...</title>' >"$site/$packages"
 for status in 200 403; do
     echo $status >"$site/$packages.status"
     check bot-protection "$packages"
     harvest dkan bot-protection
 done
 says Wells fc solo get --about "$url/dkan/dataset/w1"
-says bot-protection fc solo import "$site/page.html"
 says 'import reads only files' fc solo import "$url/closed.ttl"
 rm "$site/data.json"
 echo 403 >"$site/catalog.ttl.status"
