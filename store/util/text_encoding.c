@@ -43,9 +43,8 @@ static bool is_end_marker(uint8_t byte)
     return byte == '\0' || byte == FC_CTRL_Z;
 }
 
-/* Converts to UTF-8, and passes the result to `append` in pieces. */
-static enum fc_err convert(const char *encoding, struct fc_span bytes,
-                           enum fc_err (*append)(void *out, struct fc_span piece), void *out)
+enum fc_err fc_decode_in_pieces(const char *encoding, struct fc_span bytes,
+                                enum fc_err (*append)(void *out, struct fc_span piece), void *out)
 {
     const bool is_utf16 = fc_ascii_begins(fc_span_str(encoding), "UTF-16");
     const size_t unit_bytes = is_utf16 ? 2 : 1;
@@ -86,18 +85,7 @@ static enum fc_err append_to_buffer(void *out, struct fc_span piece)
 
 enum fc_err fc_decode_as(const char *encoding, struct fc_span bytes, struct fc_buf *out)
 {
-    return convert(encoding, bytes, append_to_buffer, out);
-}
-
-static enum fc_err append_to_spill(void *out, struct fc_span piece)
-{
-    return fc_spill_text_add(out, piece);
-}
-
-enum fc_err fc_decode_large_as(const char *encoding, struct fc_span bytes,
-                               struct fc_spill_text *out)
-{
-    return convert(encoding, bytes, append_to_spill, out);
+    return fc_decode_in_pieces(encoding, bytes, append_to_buffer, out);
 }
 
 enum fc_err fc_decode(struct fc_span bytes, struct fc_buf *converted, struct fc_span *text)

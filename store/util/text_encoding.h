@@ -5,7 +5,6 @@
 #define FC_STORE_UTIL_TEXT_ENCODING_H
 
 #include "store/util/bytes.h"
-#include "store/util/os/spill.h"
 
 enum fc_encoding {
     FC_ENCODING_UTF8,
@@ -31,9 +30,9 @@ const char *fc_encoding_name(enum fc_encoding encoding);
  * converter cannot be loaded: that is no verdict on the text. */
 enum fc_err fc_decode_as(const char *encoding, struct fc_span bytes, struct fc_buf *out);
 
-/* The same for a text that may be too large for the heap. */
-enum fc_err fc_decode_large_as(const char *encoding, struct fc_span bytes,
-                               struct fc_spill_text *out);
+/* The same, but passes the result to `append` in pieces, and stops at its first error. */
+enum fc_err fc_decode_in_pieces(const char *encoding, struct fc_span bytes,
+                                enum fc_err (*append)(void *out, struct fc_span piece), void *out);
 
 /* Sets `*text` to the input as UTF-8, without byte order mark and end markers. It points into
  * `bytes`, or for UTF-16 into the caller's buffer `converted`. It never guesses a code page, so

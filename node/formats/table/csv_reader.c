@@ -5,6 +5,7 @@
 #include "node/formats/table/code_page.h"
 #include "store/util/ascii.h"
 #include "store/util/csv.h"
+#include "store/util/os/spill_decode.h"
 #include "store/util/pack.h"
 #include "store/util/text_encoding.h"
 
@@ -224,7 +225,7 @@ void fc_table_read_csv(struct fc_workbook_builder *builder, struct fc_span bytes
     builder->book->is_csv = true;
     builder->book->guessed_encoding = guess.name;
     if (encoding) {
-        builder->err = fc_decode_large_as(encoding, text, &converted);
+        builder->err = fc_spill_decode_as(encoding, text, &converted);
         text = fc_spill_text_span(&converted);
     }
 

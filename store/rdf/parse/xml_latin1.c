@@ -4,7 +4,7 @@
 
 #include "store/rdf/parse/xml_repair.h"
 #include "store/util/ascii.h"
-#include "store/util/text_encoding.h"
+#include "store/util/os/spill_decode.h"
 
 /* If the XML declaration names a Latin-1 encoding, returns the span from "encoding" to the closing
  * quote. Otherwise returns an empty span. */
@@ -59,12 +59,12 @@ static enum fc_err append_file(struct fc_span file, struct fc_spill_text *out)
      * what the author meant. */
     static constexpr char encoding[] = "windows-1252";
     const size_t start = (size_t)(declaration.data - file.data);
-    enum fc_err err = fc_decode_large_as(encoding, fc_span_head(file, start), out);
+    enum fc_err err = fc_spill_decode_as(encoding, fc_span_head(file, start), out);
     /* Blank out encoding="...", which is no longer true of the output. */
     for (size_t i = 0; i < declaration.len && err == FC_OK; i++)
         err = fc_spill_text_add(out, fc_span_str(" "));
     if (err == FC_OK)
-        err = fc_decode_large_as(encoding, fc_span_from(file, start + declaration.len), out);
+        err = fc_spill_decode_as(encoding, fc_span_from(file, start + declaration.len), out);
     return err;
 }
 

@@ -11,6 +11,8 @@
 #include <zlib.h>
 
 #include "node/os/gzip.h"
+#include "store/util/append.h"
+#include "store/util/os/spill_decode.h"
 #include "store/util/text_encoding.h"
 
 #define BYTES(text) {text, sizeof(text) - 1}
@@ -90,7 +92,7 @@ static void long_texts_keep_every_character(void **state)
         fc_buf_append(&utf16, "x\0\x3d\xd8\x00\xde", 6);
         fc_buf_text(&expected, "x\xf0\x9f\x98\x80");
     }
-    assert_int_equal(fc_decode_large_as("UTF-16LE", fc_buf_span(&utf16), &text), FC_OK);
+    assert_int_equal(fc_spill_decode_as("UTF-16LE", fc_buf_span(&utf16), &text), FC_OK);
     assert_true(fc_span_eq(fc_spill_text_span(&text), fc_buf_span(&expected)));
     fc_spill_text_finish(&text);
     fc_buf_finish(&utf16);

@@ -48,18 +48,18 @@ static void code_pages_are_detected(void **state)
     holds(BYTES("Biblioth\350que \340 S\350te;x"), "1|Bibliothèque à Sète|x\n");
     holds(BYTES("A\361o poblaci\363n;x"), "1|Año población|x\n");
     holds(BYTES("Caf\351 Financi\353n Belgi\353;x"), "1|Café Financiën België|x\n");
-    holds(BYTES("Children\222s centre, 20 m\262 at \2435;x"),
-          "1|Children’s centre, 20 m² at £5|x\n");
+    holds(BYTES("Children\222s centre of 20 m\262 at \2435;x"),
+          "1|Children’s centre of 20 m² at £5|x\n");
     holds(BYTES("\204Basic\223 f\374r 5 \200;x"), "1|„Basic“ für 5 €|x\n");
     holds(BYTES("Tr\344d i Malm\366;x"), "1|Träd i Malmö|x\n");
     holds(BYTES("Or\347amento \340 popula\347\343o;x"), "1|Orçamento à população|x\n");
     holds(BYTES("Bud\277et \204Basic\224;x"), "1|Budżet „Basic”|x\n");
-    holds(BYTES("Leveg\365min\365s\351g;x"), "1|Levegőminőség|x\n");
+    holds(BYTES("Gy\365r m\373eml\351kei \351s utc\341i;x"), "1|Győr műemlékei és utcái|x\n");
     holds(BYTES("Po\350et obyvate\276ov;x"), "1|Počet obyvateľov|x\n");
-    holds(BYTES("Osnovne \232kole, prora\350un;x"), "1|Osnovne škole, proračun|x\n");
-    holds(BYTES("Jako\266\346 us\263ug, s\261d;x"), "1|Jakość usług, sąd|x\n");
+    holds(BYTES("Osnovne \232kole i prora\350un;x"), "1|Osnovne škole i proračun|x\n");
+    holds(BYTES("Jako\266\346 us\263ug i s\261d;x"), "1|Jakość usług i sąd|x\n");
     holds(BYTES("Mokykl\370 s\340ra\360as 5 \200;x"), "1|Mokyklų sąrašas 5 €|x\n");
-    holds(BYTES("\325hu kvaliteet, t\366\366h\365ive;x"), "1|Õhu kvaliteet, tööhõive|x\n");
+    holds(BYTES("\325hu kvaliteet ja t\366\366h\365ive;x"), "1|Õhu kvaliteet ja tööhõive|x\n");
     holds(BYTES("\242\344\345\351\345\362 5 \200;x"), "1|Άδειες 5 €|x\n");
     holds(BYTES("\304\304\321;x"), "1|ДДС|x\n");
     holds(BYTES("Backup \313\374\342\263\342 \253Basic\273 5 \210;x"),
