@@ -15,9 +15,21 @@ static bool ends_field(struct fc_span text, size_t at, const char *separator)
            (!separator[1] || fc_span_has_at(text, at, separator));
 }
 
+static size_t find_field_end(struct fc_span text, size_t at, const char *separator)
+{
+    const uint8_t first = (uint8_t)separator[0];
+    for (; at < text.len; at++) {
+        /* Line ends and tabs are control characters, so most bytes need no closer look. */
+        if ((text.data[at] < ' ' || text.data[at] == first) && ends_field(text, at, separator))
+            break;
+    }
+    return at;
+}
+
 static size_t skip_blanks(struct fc_span text, size_t at, const char *separator)
 {
-    while (!ends_field(text, at, separator) && (text.data[at] == ' ' || text.data[at] == '\t'))
+    while (at < text.len && (text.data[at] == ' ' || text.data[at] == '\t') &&
+           !ends_field(text, at, separator))
         at++;
     return at;
 }
@@ -55,8 +67,7 @@ struct fc_csv_field fc_csv_take_field(struct fc_span *rest, const char *separato
             closing == 0 || (!field.is_quoted && fc_span_contains(field.text, "\n"));
     }
 
-    while (!ends_field(text, end, separator))
-        end++;
+    end = find_field_end(text, end, separator);
     if (!field.is_quoted)
         field.text = fc_span_head(text, end);
     *rest = fc_span_from(text, end);

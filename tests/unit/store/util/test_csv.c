@@ -6,6 +6,7 @@
 
 #include <cmocka.h>
 
+#include "store/util/append.h"
 #include "store/util/csv.h"
 
 /* Writes each field in brackets, a "!" after one that is not closed, and a "/" after each row. */
