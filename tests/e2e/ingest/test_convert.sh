@@ -124,7 +124,7 @@ gzip -k graph.nq
 convert graph.nq.gz --to nquads | cmp graph.nq
 echo '<html><body>Sign in</body></html>' >page
 expect 1 convert - <page 2>said
-grep -q 'web page' said || fail "$(cat said)"
+grep -q -e '-:1: expected an IRI' said || fail "$(cat said)"
 
 # a list that breaks off in the middle is not taken for a shorter one
 echo '{"success": true, "result": [{"id": "a", "title": "A"} {"id": "b", "title": "B"}]}' >list.json
