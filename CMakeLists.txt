@@ -83,6 +83,7 @@ fc_add_lazy_library(icui18n ICU)
 fc_add_lazy_library(icuuc ICU)
 fc_add_lazy_library(microhttpd MICROHTTPD)
 fc_add_lazy_library(systemd SYSTEMD)
+fc_add_lazy_library(uchardet UCHARDET)
 fc_add_lazy_library(zmq ZMQ)
 
 # Assertions of our own invariants stay on in release builds.

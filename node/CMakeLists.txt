@@ -58,7 +58,7 @@ install(FILES web/README.md ${PROJECT_SOURCE_DIR}/sim/assets/LICENSE.world-atlas
 target_link_libraries(fc_node PUBLIC fc_core fc_transport fc_scrub fc_lmdb fc_search fc_rdf fc_store fc_config
                       PRIVATE PkgConfig::SODIUM PkgConfig::ZLIB PkgConfig::CRYPTO PkgConfig::EXPAT
                               fc_libarchive fc_libcurl fc_libczmq fc_libgnutls fc_libmicrohttpd
-                              fc_libsystemd fc_libzmq resolv m)
+                              fc_libsystemd fc_libuchardet fc_libzmq resolv m)
 list(JOIN lazy_libraries "\",\"" sonames)
 set_source_files_properties(daemon/loop/start.c PROPERTIES
                             COMPILE_DEFINITIONS FC_LAZY_LIBRARIES="${sonames}")

@@ -1,12 +1,13 @@
 /* Detection decodes a sample once for each pair of language and code page, and scores how plausible
  * each non-ASCII character is between its neighbours. The pair with the highest total wins.
- * uchardet cannot replace this: in a table of a few rows it takes "Añadir" and "Attività" for
- * Baltic. */
+ * uchardet cannot replace this: in a table of a few rows it often takes Spanish, Italian or Dutch
+ * for a language of Central or Baltic Europe. It is only asked whether a tie is in doubt. */
 #include "node/formats/table/code_page.h"
 
 #include <strings.h>
 #include <uchar.h>
 
+#include "node/os/libuchardet.h"
 #include "store/rdf/graph/characters.h"
 #include "store/util/ascii.h"
 #include "store/util/text_encoding.h"
@@ -54,6 +55,8 @@ static const struct alphabet {
     {"pl", LATIN_2, u"ąćęłńóśż", u"ź"},
     {"cs", LATIN_2, u"áčéěířšůýž", u"úňóďťľ"},
 };
+
+enum { ALPHABETS = sizeof alphabets / sizeof alphabets[0] };
 
 const char *fc_code_page_named(const char *name)
 {
@@ -173,10 +176,62 @@ static int score_character(const struct alphabet *alphabet, uint16_t before, uin
     return score;
 }
 
+/* Whether two encodings give the same text. False if iconv does not know one of them. */
+static bool decode_alike(const char *encoding, const char *other, struct fc_span bytes)
+{
+    struct fc_buf text = {}, other_text = {};
+    const bool alike = fc_decode_as(encoding, bytes, &text) == FC_OK &&
+                       fc_decode_as(other, bytes, &other_text) == FC_OK &&
+                       fc_span_eq(fc_buf_span(&text), fc_buf_span(&other_text));
+    fc_buf_finish(&text);
+    fc_buf_finish(&other_text);
+    return alike;
+}
+
+/* Whether uchardet reads the sample as the code page does. */
+static bool uchardet_agrees(const char *page, struct fc_span sample)
+{
+    uchardet_t detector = uchardet_new();
+    (void)uchardet_handle_data(detector, (const char *)sample.data, sample.len);
+    uchardet_data_end(detector);
+    const char *detected = uchardet_get_charset(detector);
+    const bool agrees = detected[0] && decode_alike(page, detected, sample);
+    uchardet_delete(detector);
+    return agrees;
+}
+
+/* Returns the part of the text that starts with its first word that is not ASCII. */
+static struct fc_span sample_of(struct fc_span text)
+{
+    enum { SAMPLE_BYTES = 64 * 1024 };
+    size_t start = 0;
+    for (size_t at = 0; at < text.len && text.data[at] < 0x80; at++)
+        if (!fc_ascii_letter(text.data[at]))
+            start = at;
+    return fc_span_head(fc_span_from(text, start), SAMPLE_BYTES);
+}
+
+/* Returns a code page that scored as well as alphabet `best`, gives another text, and is uchardet's
+ * choice. Returns NULL if there is none. */
+static const char *find_rival(struct fc_span text, const long totals[ALPHABETS], size_t best)
+{
+    const struct fc_span sample = sample_of(text);
+    bool is_tied[PAGES] = {};
+    for (size_t i = 0; i < ALPHABETS; i++)
+        if (totals[i] == totals[best])
+            is_tied[alphabets[i].page] = true;
+    is_tied[alphabets[best].page] = false;
+    for (size_t page = 0; page < PAGES; page++)
+        if (is_tied[page] && !decode_alike(pages[page], pages[alphabets[best].page], sample) &&
+            uchardet_agrees(pages[page], sample))
+            return pages[page];
+    return nullptr;
+}
+
 enum fc_err fc_code_page_detect(struct fc_span text, const char *language,
                                 struct fc_code_page_guess *guess)
 {
-    enum { ALPHABETS = sizeof alphabets / sizeof alphabets[0], SAMPLE_CHARACTERS = 20000 };
+    enum { SAMPLE_CHARACTERS = 20000 };
     struct byte_table tables[PAGES];
     for (size_t page = 0; page < PAGES; page++) {
         const enum fc_err err = fill_byte_table(pages[page], &tables[page]);
@@ -203,6 +258,7 @@ enum fc_err fc_code_page_detect(struct fc_span text, const char *language,
 
     for (size_t i = 1; i < ALPHABETS; i++)
         best = totals[i] > totals[best] ? i : best;
-    *guess = (struct fc_code_page_guess){.name = pages[alphabets[best].page]};
+    *guess = (struct fc_code_page_guess){.name = pages[alphabets[best].page],
+                                         .rival = find_rival(text, totals, best)};
     return FC_OK;
 }

@@ -11,7 +11,8 @@
 const char *fc_code_page_named(const char *name);
 
 struct fc_code_page_guess {
-    const char *name; /* static */
+    const char *name;  /* static */
+    const char *rival; /* another code page that is as likely and gives another text, or NULL */
 };
 
 /* Finds the code page in which the text looks most like a European language. `language` is the

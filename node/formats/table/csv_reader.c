@@ -240,5 +240,12 @@ void fc_table_read_csv(struct fc_workbook_builder *builder, struct fc_span bytes
     if (builder->err == FC_OK && !read_separator_hint(&reader))
         reader.separator[0] = detect_separator(&reader, options->is_heading);
     read_rows(&reader, SIZE_MAX);
+    /* This comes last, so that the caller can find the headings, and try again in their language.
+     */
+    if (guess.rival)
+        fc_table_builder_fail(builder, "encoding", 0,
+                              "the file is not UTF-8, and its accents fit both %s and %s: save it "
+                              "as \"CSV UTF-8\" or specify --encoding",
+                              guess.name, guess.rival);
     fc_spill_text_finish(&converted);
 }

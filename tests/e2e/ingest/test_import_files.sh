@@ -95,6 +95,12 @@ is 'mostly describes <https://www.w3.org/ns/dcat#Dataset>' https.ttl '<urn:a> a 
 is 'mostly describes <http://rdfs.org/ns/void#Dataset>' void.ttl '<urn:a> a <http://rdfs.org/ns/void#Dataset> .'
 is 'dcat:Catalog is empty' empty.ttl '<urn:a> a <http://www.w3.org/ns/dcat#Catalog> .'
 
+# accents that fit two code pages, unless the headings' language tells which
+is 'windows-1250 and windows-1257: .*--encoding' air.csv 'ID;Title\na;Gaisa kvalit\xe2te\n'
+printf 'ID;Titolo;Descrizione\na;Attivit\xe0;Negozi\n' >shops.csv
+expect 3 fc solo convert shops.csv >out 2>err # with a warning that the code page was guessed
+grep -qF '"Attività"' out || fail "$(cat out err)"
+
 # datasets without an IRI
 unnamed() { # TITLE FILE [STATEMENTS]
     echo "[] a dcat:Dataset ; dct:title '$1' ; dcat:landingPage <https://town.example/data> ;

@@ -2,7 +2,7 @@
 # Libraries that few commands need are loaded at their first use. A node loads them when it starts.
 . "$(dirname "$0")/../lib.sh"
 cd "$SCRATCH" || exit
-lazy=(libarchive libcurl libczmq libgnutls libicui18n libicuuc libmicrohttpd libsystemd libzmq)
+lazy=(libarchive libcurl libczmq libgnutls libicui18n libicuuc libmicrohttpd libsystemd libuchardet libzmq)
 
 # The program needs no file beside it.
 cp "$FEDCAT" fedcat

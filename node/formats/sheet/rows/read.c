@@ -78,7 +78,7 @@ static enum fc_err read_workbook(struct fc_sheet_reading *reading, struct fc_spa
                                           fc_machine_heading_is_known};
     size_t row;
     enum fc_err err = fc_workbook_read(bytes, &options, book);
-    if (err == FC_OK && book->guessed_encoding && !options.language &&
+    if ((err == FC_OK || err == FC_E_FORMAT) && book->guessed_encoding && !options.language &&
         fc_sheet_find_headings(book, 0, &row, &options.language) > 0) {
         fc_workbook_finish(book);
         err = fc_workbook_read(bytes, &options, book);

@@ -66,6 +66,28 @@ static void code_pages_are_detected(void **state)
           "1|Backup Львів «Basic» 5 €|x\n");
 }
 
+/* Latvian "ā" has the byte of Romanian "â". */
+static void ambiguous_code_pages_are_refused(void **state)
+{
+    (void)state;
+    static const struct {
+        struct fc_workbook_options options;
+        const char *text;
+    } rows[] = {
+        {{.encoding = "1257"}, "Gaisa kvalitāte"},
+        {{.language = "lv"}, "Gaisa kvalitāte"},
+        {{.language = "ro"}, "Gaisa kvalitâte"},
+    };
+    const struct fc_span bytes = BYTES("Gaisa kvalit\342te;x");
+    holds(bytes, "encoding");
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        struct fc_workbook book;
+        assert_int_equal(fc_workbook_read(bytes, &rows[i].options, &book), FC_OK);
+        assert_string_equal(fc_workbook_text(&book, book.cells[0].text), rows[i].text);
+        fc_workbook_finish(&book);
+    }
+}
+
 static void workbooks_give_what_they_show(void **state)
 {
     const struct fc_package_part parts[] = {
@@ -249,6 +271,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(code_pages_are_detected),
+        cmocka_unit_test(ambiguous_code_pages_are_refused),
         cmocka_unit_test(workbooks_give_what_they_show),
         cmocka_unit_test(covered_cells_are_dropped),
         cmocka_unit_test(total_rows_are_marked),
