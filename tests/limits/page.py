@@ -28,11 +28,12 @@ UNITS = {
 
 
 def read_constants():
-    """{name: {path: expression}} of enumerators with a value and of macros without parameters."""
+    """{name: {path: expression}} of constants, enumerators with a value, and macros."""
     constants = {}
     for path in sorted(p for folder in FOLDERS for p in (ROOT / folder).rglob("*.[ch]")):
         text = re.sub(r"/\*.*?\*/|\\\n", " ", path.read_text(encoding="utf-8"), flags=re.S)
         found = re.findall(rf"^#define ({NAME}) +(\S.*)$", text, flags=re.M)
+        found += re.findall(rf"\bconstexpr \w+ ({NAME}) =([^;]+);", text)
         for body in re.findall(r"\benum\b[\w\s]*\{(.*?)\}", text, flags=re.S):
             found += re.findall(rf"({NAME})\s*=\s*([^,]+)", body)
         for name, expression in found:
