@@ -14,7 +14,6 @@
 #include "store/rdf/parse/read.h"
 #include "store/rdf/write/write.h"
 #include "tests/support/require.h"
-#include "tests/support/written.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
@@ -85,9 +84,6 @@ static enum fc_err each(void *ctx, const char *iri, struct fc_span document)
     (void)ctx;
     require(iri[0] != '\0' && document.len <= FC_CONTENT_BYTES_MAX);
     require(fc_dcat_is_split(document));
-    const char *fault;
-    (void)fc_test_written(fc_span_str(iri), document, &fault);
-    require(fault == NULL);
     if (fc_part_is(fc_span_str(iri)) || fc_part_has(fc_span_str(iri), document))
         return FC_OK; /* a part of what was said: cut out again, it is another */
     struct fc_rdf *rdf = read(FC_RDF_JSON_LD, document);

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "node/formats/dcat_export/export.h"
-#include "node/formats/dcat_export/fast_path.h"
 #include "node/formats/dcat_export/mapping.h"
 #include "store/core/record/part.h"
 #include "store/model/description/document.h"
@@ -181,54 +180,12 @@ static enum fc_err add_document(struct fc_rdf *rdf, const struct fc_dcat_entry *
     return err == FC_E_FORMAT || err == FC_E_BOUND ? FC_OK : err;
 }
 
-/* Whether the entry lacks nothing that its description could add, and has no parts. */
-static bool is_complete(const struct fc_rdf *rdf, fc_rdf_id main)
-{
-    return fc_rdf_object(rdf, main, FC_DCT "title") != FC_RDF_NONE &&
-           fc_rdf_object(rdf, main, FC_DCT "description") != FC_RDF_NONE &&
-           fc_rdf_object(rdf, main, FC_DCT "hasPart") == FC_RDF_NONE &&
-           !fc_dcat_is_agent(rdf, main);
-}
-
-static bool has_frame(const struct fc_rdf *rdf, struct foreign *foreign)
-{
-    size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
-    if (fc_rdf_find_iri(rdf, FC_DCAT "Catalog") == FC_RDF_NONE &&
-        fc_rdf_find_iri(rdf, FC_DCAT "CatalogRecord") == FC_RDF_NONE)
-        return false;
-    while (count > 0 && own(foreign, &all[count - 1]))
-        count--;
-    return count > 0;
-}
-
-/* The same in a fraction of the time, for most of what an import has brought. */
-static enum fc_err read_written(struct fc_rdf *rdf, const struct fc_dcat_entry *entry,
-                                const char *key, bool *done)
-{
-    *done = false;
-    if (fc_rdf_term_count(rdf) > 0)
-        return FC_OK;
-    enum fc_err err = fc_dcat_written_read(rdf, entry->key, entry->content, done);
-    if (err != FC_OK || !*done)
-        return err;
-    struct foreign foreign = {rdf, fc_rdf_find_iri(rdf, key)};
-    *done = is_complete(rdf, foreign.main) && !has_frame(rdf, &foreign);
-    return *done ? fc_rdf_renumber(rdf) : fc_rdf_empty(rdf);
-}
-
 enum fc_err fc_dcat_entry_describe(struct fc_rdf *rdf, const struct fc_dcat_entry *entry,
                                    const struct fc_contexts *contexts)
 {
     struct fc_document document = {0};
-    bool done = false;
     char *key = (char *)fc_span_dup(entry->key);
-    enum fc_err err = key ? read_written(rdf, entry, key, &done) : FC_E_NOMEM;
-    if (err != FC_OK || done) {
-        free(key);
-        return err;
-    }
-    err = fc_document_read(entry->content, &document, NULL);
+    enum fc_err err = key ? fc_document_read(entry->content, &document, NULL) : FC_E_NOMEM;
     if (err == FC_OK)
         err = add_document(rdf, entry, contexts, key, &document);
     else if (err != FC_E_NOMEM)

@@ -49,3 +49,8 @@ bool fc_dcat_is_agent(const struct fc_rdf *rdf, fc_rdf_id id)
             return true;
     return false;
 }
+
+bool fc_dcat_is_credential_property(struct fc_span name)
+{
+    return fc_span_ends(name, "credentialSubject") || fc_span_ends(name, "verifiableCredential");
+}

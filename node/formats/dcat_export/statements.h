@@ -16,4 +16,7 @@ enum fc_err fc_dcat_say_text(struct fc_rdf *rdf, const char *s, const char *p, s
 /* Whether a node of a sorted graph is a person, an organisation or a contact point. */
 bool fc_dcat_is_agent(const struct fc_rdf *rdf, fc_rdf_id id);
 
+/* Whether a property, in any vocabulary, marks its subject as a credential or presentation. */
+bool fc_dcat_is_credential_property(struct fc_span name);
+
 #endif

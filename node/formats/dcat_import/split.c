@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/formats/dcat_export/fast_path.h"
+#include "node/formats/dcat_export/statements.h"
 #include "node/formats/dcat_import/listed.h"
 #include "node/formats/dcat_import/parts.h"
 #include "store/rdf/graph/names.h"

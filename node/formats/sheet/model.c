@@ -1,7 +1,6 @@
 #include "node/formats/sheet/model.h"
 
 #include "node/formats/dcat_export/entry.h"
-#include "node/formats/dcat_export/fast_path.h"
 #include "node/formats/dcat_import/split.h"
 #include "node/formats/sheet/sheet.h"
 #include "store/core/record/part.h"
@@ -198,6 +197,19 @@ static enum fc_err clear_or_create_graph(struct fc_rdf **rdf)
     return fc_rdf_create(rdf);
 }
 
+/* Whether the parser met anything that keeps a document from being edited. An import stores an
+ * invalid date as it is, and its entry must stay editable so that the date can be corrected. */
+static bool prevents_editing(const struct fc_rdf_diagnostics *diagnostics, bool is_imported)
+{
+    for (size_t kind = 0; kind < FC_RDF_DIAGNOSTIC_KINDS; kind++) {
+        const bool is_tolerated = is_imported && kind == FC_RDF_DIAGNOSTIC_DATE;
+        if (!is_tolerated &&
+            (diagnostics->kept[kind][0].count > 0 || diagnostics->omitted[kind] > 0))
+            return true;
+    }
+    return false;
+}
+
 /* Parses a document into `loaded`. Returns whether it can be edited without loss: it parses
  * strictly, describes `key`, has no named graphs, and is not a credential, whose signature would
  * break. */
@@ -206,8 +218,10 @@ static bool read_losslessly(struct fc_sheet_model *model, const char *key, struc
     struct fc_rdf_diagnostics diagnostics = {};
     struct fc_error error = {};
     size_t count, named_count;
-    enum fc_err err = fc_rdf_read_strictly(model->loaded, FC_RDF_JSON_LD, document,
-                                           &(struct fc_rdf_from){}, &diagnostics, &error);
+    enum fc_err err =
+        fc_rdf_read(model->loaded, FC_RDF_JSON_LD, document, nullptr, &diagnostics, &error);
+    if (err == FC_OK && prevents_editing(&diagnostics, model->origin == FC_ORIGIN_IMPORT))
+        err = FC_E_FORMAT;
     fc_rdf_diagnostics_finish(&diagnostics);
     if (err == FC_E_NOMEM)
         model->err = err;
@@ -230,7 +244,6 @@ static bool read_losslessly(struct fc_sheet_model *model, const char *key, struc
  * description instead. */
 static void read_statements(struct fc_sheet_model *model, const char *key, struct fc_span document)
 {
-    bool is_read = false;
     /* fc_dcat_is_split recognises the documents into which an import splits a catalogue. */
     if (fc_sheet_created_document(document))
         model->origin = FC_ORIGIN_SHEET;
@@ -240,11 +253,7 @@ static void read_statements(struct fc_sheet_model *model, const char *key, struc
         model->origin = FC_ORIGIN_OTHER;
 
     model->err = clear_or_create_graph(&model->loaded);
-    /* An imported document has a fixed layout, which a fast reader handles. If that leaves
-     * `is_read` false, the general JSON-LD parser is tried. */
-    if (model->err == FC_OK && model->origin == FC_ORIGIN_IMPORT)
-        model->err = fc_dcat_written_read(model->loaded, fc_span_str(key), document, &is_read);
-    if (model->err != FC_OK || is_read || read_losslessly(model, key, document))
+    if (model->err != FC_OK || read_losslessly(model, key, document))
         return;
 
     const struct fc_dcat_entry entry = {.key = fc_span_str(key), .content = document};

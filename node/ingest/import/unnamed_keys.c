@@ -8,10 +8,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/formats/dcat_export/fast_path.h"
 #include "node/formats/dcat_import/record_linkage.h"
 #include "node/ingest/import/import_run.h"
 #include "node/ingest/publish/existing_entries.h"
+#include "store/rdf/parse/read.h"
 #include "store/util/list.h"
 #include "store/util/os/spill.h"
 
@@ -74,21 +74,15 @@ static enum fc_err collect_generated_key(void *ctx, const struct fc_message_entr
     return fc_harvest_keys_add(&matcher->hashes, hash);
 }
 
-/* Parses an entry of the feed into the graph `document`. `done` becomes true once there is nothing
- * left to parse: either the entry has no content, or the fast parser has read it. */
+/* Parses an entry of the feed into the graph `document`. */
 enum fc_err fc_imported_read(struct fc_rdf *document, const char *key, enum fc_err lookup_err,
                              struct fc_span content, fc_rdf_id *entry)
 {
     struct fc_error error;
-    bool done = lookup_err == FC_E_MISSING || lookup_err == FC_E_WITHHELD;
-    enum fc_err err = done || lookup_err == FC_OK ? fc_rdf_empty(document) : lookup_err;
-    /* The fast parser handles documents that fedcat wrote; others need the JSON-LD parser. */
-    if (err == FC_OK && !done)
-        err = fc_dcat_written_read(document, fc_span_str(key), content, &done);
-    if (err == FC_OK && !done) {
-        err = fc_rdf_empty(document);
-        if (err == FC_OK)
-            err = fc_rdf_read(document, FC_RDF_JSON_LD, content, nullptr, nullptr, &error);
+    const bool has_no_content = lookup_err == FC_E_MISSING || lookup_err == FC_E_WITHHELD;
+    enum fc_err err = has_no_content || lookup_err == FC_OK ? fc_rdf_empty(document) : lookup_err;
+    if (err == FC_OK && !has_no_content) {
+        err = fc_rdf_read(document, FC_RDF_JSON_LD, content, nullptr, nullptr, &error);
         if (err == FC_E_FORMAT || err == FC_E_BOUND)
             err = fc_rdf_empty(document);
     }

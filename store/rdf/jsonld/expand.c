@@ -188,9 +188,9 @@ static bool is_language_map(const struct fc_ld_object *object, const struct fc_j
 /* Expands the value of a property into `*out`. The property's definition, `term`, decides whether
  * the value is read as a JSON literal, as a language map, as an index, id or type map, or as
  * ordinary JSON-LD. `term` is NULL if the key has no definition. */
-enum fc_err fc_ld_object_expand_member(struct fc_ld_object *object,
-                                       const struct fc_json_view *member,
-                                       const struct fc_ld_term *term, struct fc_ld_result *out)
+static enum fc_err expand_property_value(struct fc_ld_object *object,
+                                         const struct fc_json_view *member,
+                                         const struct fc_ld_term *term, struct fc_ld_result *out)
 {
     static constexpr unsigned map_containers =
         FC_LD_BIT(FC_LD_AT_INDEX) | FC_LD_BIT(FC_LD_AT_ID) | FC_LD_BIT(FC_LD_AT_TYPE);
@@ -227,7 +227,7 @@ static enum fc_err expand_property(struct fc_ld_object *object, const struct fc_
 {
     struct fc_ld_result result = {};
     struct fc_ld_property *property;
-    enum fc_err err = fc_ld_object_expand_member(object, member, symbol->term, &result);
+    enum fc_err err = expand_property_value(object, member, symbol->term, &result);
     if (err != FC_OK || result.is_null)
         return err;
     const uint8_t *at = member->at;
@@ -283,8 +283,7 @@ static enum fc_err expand_member_losslessly(struct fc_ld_object *object,
 
 /* The value of an undefined key adds nothing to the object. In lenient mode,
  * a value with its own context is still read, as if it were under @included. */
-enum fc_err fc_ld_object_skip_undefined(struct fc_ld_object *object,
-                                        const struct fc_json_view *member)
+static enum fc_err skip_undefined(struct fc_ld_object *object, const struct fc_json_view *member)
 {
     struct fc_json_view single;
     const struct fc_json_view *first = fc_ld_as_list(member, &single);
@@ -326,7 +325,7 @@ static enum fc_err expand_member(struct fc_ld_object *object, const struct fc_ld
     if (symbol->iri.keyword)
         return expand_keyword(object, place, member, symbol->iri.keyword);
     if (!symbol->is_property)
-        return fc_ld_object_skip_undefined(object, member);
+        return skip_undefined(object, member);
     return expand_property(object, member, symbol);
 }
 
@@ -450,13 +449,22 @@ static enum fc_err expand_array(struct fc_ld *ld, const struct fc_ld_place *plac
     return err;
 }
 
-enum fc_err fc_ld_object_expand(struct fc_ld_object *object, const struct fc_ld_place *place,
-                                struct fc_ld_result *out)
+/* Whether the object is exactly {"@id": "..."}, under a term without a scoped context. `term` may
+ * be NULL. */
+static bool is_simple_reference(const struct fc_ld_term *term, const struct fc_json_view *object)
 {
-    enum fc_err err = expand_members(object, place, object->element);
-    if (err != FC_OK)
-        return err;
-    return fc_ld_object_finish(object, place, out);
+    const struct fc_json_view *id = object->first;
+    return object->count == 1 && id->kind == FC_JSON_TEXT &&
+           fc_span_eq(id->name, fc_span_str("@id")) && !(term && term->context);
+}
+
+/* The same test for {"@value": "...", "@language": "..."}, in that order. */
+static bool is_simple_string(const struct fc_ld_term *term, const struct fc_json_view *object)
+{
+    const struct fc_json_view *value = object->first;
+    return object->count == 2 && value->kind == FC_JSON_TEXT && value->next->kind == FC_JSON_TEXT &&
+           fc_span_eq(value->name, fc_span_str("@value")) &&
+           fc_span_eq(value->next->name, fc_span_str("@language")) && !(term && term->context);
 }
 
 /* A shortcut for the two commonest objects: {"@id": ...}, and {"@value": ..., "@language": ...} in
@@ -465,9 +473,9 @@ static enum fc_err expand_simple(struct fc_ld *ld, const struct fc_ld_place *pla
                                  const struct fc_json_view *element, struct fc_ld_item **item)
 {
     const struct fc_json_view *first = element->first;
-    const bool is_reference = fc_ld_is_simple_reference(place->term, element);
+    const bool is_reference = is_simple_reference(place->term, element);
     *item = nullptr;
-    if (!is_reference && !fc_ld_is_simple_string(place->term, element))
+    if (!is_reference && !is_simple_string(place->term, element))
         return FC_OK;
 
     *item = fc_ld_new_item(ld, is_reference ? FC_LD_NODE : FC_LD_VALUE, element->at);
@@ -504,9 +512,11 @@ static enum fc_err expand_object(struct fc_ld *ld, const struct fc_ld_place *pla
 
     struct fc_ld_object object = {.ld = ld, .element = element, .key = place->key};
     enum fc_err err = fc_ld_object_apply_contexts(&object, place);
+    if (err == FC_OK)
+        err = expand_members(&object, place, element);
     if (err != FC_OK)
         return err;
-    return fc_ld_object_expand(&object, place, out);
+    return fc_ld_object_finish(&object, place, out);
 }
 
 enum fc_err fc_ld_expand_element(struct fc_ld *ld, const struct fc_ld_place *place,
@@ -523,7 +533,9 @@ enum fc_err fc_ld_expand_element(struct fc_ld *ld, const struct fc_ld_place *pla
     return expand_scalar(ld, place, element, out);
 }
 
-struct fc_ld_items fc_ld_unwrap_graph(const struct fc_ld_result *result)
+/* Returns the items of an expanded document. If it is only a @graph, these are the graph's
+ * contents. */
+static struct fc_ld_items unwrap_graph(const struct fc_ld_result *result)
 {
     const struct fc_ld_item *only = result->items.first;
     bool is_bare_graph = !result->is_array && only && only->kind == FC_LD_NODE && only->has_graph &&
@@ -544,7 +556,7 @@ enum fc_err fc_ld_expand(struct fc_ld *ld, struct fc_span text, size_t *used,
         err = fc_ld_context_initial(ld, &place.context);
     if (err == FC_OK)
         err = fc_ld_expand_element(ld, &place, top, &result);
-    ld->items = fc_ld_unwrap_graph(&result);
+    ld->items = unwrap_graph(&result);
     *items = &ld->items;
     return err;
 }

@@ -173,18 +173,21 @@ static enum fc_err read_node(struct fc_ld *ld, const uint8_t **at, const struct 
 }
 
 /* Emits the statements of the next nodes, until they add up to a part or the array ends. */
-static enum fc_err read_part(const struct fc_ld_emitter *emitter, const struct fc_ld_place *place)
+static enum fc_err read_part(struct fc_ld *ld, const struct fc_ld_place *place,
+                             fc_ld_statement_fn callback, void *ctx)
 {
-    struct fc_ld *ld = emitter->ld;
     const uint8_t *end = ld->text.data + ld->text.len, *at = ld->progress.at, *start = at;
     enum fc_err err = FC_OK;
     /* A document of up to two parts' size is not split. */
     size_t part_bytes = ld->text.len > 2 * PART_BYTES ? PART_BYTES : ld->text.len;
     while (err == FC_OK && *at != ']' && (size_t)(at - start) < part_bytes) {
         const struct fc_json_view *node;
+        struct fc_ld_result expanded;
         err = read_node(ld, &at, &node);
         if (err == FC_OK)
-            err = fc_ld_emit_directly(emitter, place, node);
+            err = fc_ld_expand_element(ld, place, node, &expanded);
+        if (err == FC_OK)
+            err = fc_ld_to_rdf(ld, &expanded.items, callback, ctx);
         if (err == FC_OK && *at == ',')
             at = skip_space(at + 1, end);
     }
@@ -193,33 +196,24 @@ static enum fc_err read_part(const struct fc_ld_emitter *emitter, const struct f
 }
 
 /* Reads a document that cannot be split into parts. */
-static enum fc_err read_at_once(const struct fc_ld_emitter *emitter)
+static enum fc_err read_at_once(struct fc_ld *ld, fc_ld_statement_fn callback, void *ctx)
 {
-    const struct fc_json_view *top;
-    struct fc_ld_place place = {.under = FC_LD_UNDER_NOTHING};
-    enum fc_err err =
-        fc_ld_parse_json(emitter->ld, emitter->ld->text, emitter->ld->progress.used, &top);
-    if (err == FC_OK)
-        err = fc_ld_context_initial(emitter->ld, &place.context);
-    /* A top-level object with only "@graph" is unwrapped to give the default graph. That must not
-     * happen to the items of a top-level array, so they are read as if they stood in a @graph. */
-    if (err == FC_OK && top->kind == FC_JSON_ARRAY)
-        place.under = FC_LD_UNDER_GRAPH;
+    const struct fc_ld_items *items;
+    enum fc_err err = fc_ld_expand(ld, ld->text, ld->progress.used, &items);
     if (err != FC_OK)
         return err;
-    return fc_ld_emit_directly(emitter, &place, top);
+    return fc_ld_to_rdf(ld, items, callback, ctx);
 }
 
 enum fc_err fc_ld_next(struct fc_ld *ld, fc_ld_statement_fn callback, void *ctx, bool *more)
 {
-    const struct fc_ld_emitter emitter = fc_ld_make_emitter(ld, callback, ctx);
     struct fc_ld_place place = {.under = FC_LD_UNDER_GRAPH};
     *more = !ld->progress.done;
     if (ld->progress.done)
         return FC_OK;
     if (!ld->progress.has_parts) {
         ld->progress.done = true;
-        return read_at_once(&emitter);
+        return read_at_once(ld, callback, ctx);
     }
 
     ld->progress.at = skip_space(ld->progress.at, ld->text.data + ld->text.len);
@@ -230,5 +224,5 @@ enum fc_err fc_ld_next(struct fc_ld *ld, fc_ld_statement_fn callback, void *ctx,
     enum fc_err err = build_context(ld, &place.context);
     if (err != FC_OK)
         return err;
-    return read_part(&emitter, &place);
+    return read_part(ld, &place, callback, ctx);
 }

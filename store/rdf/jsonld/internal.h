@@ -420,18 +420,6 @@ enum fc_err fc_ld_expand_value(struct fc_ld *ld, struct fc_ld_context *context,
                                const struct fc_ld_term *term, const struct fc_json_view *value,
                                struct fc_ld_item **item);
 
-/* Whether the term turns this value into a node reference, through "@type": "@id" or "@vocab". */
-bool fc_ld_is_coerced_to_id(const struct fc_ld_term *term, const struct fc_json_view *value);
-
-/* Expands such a value to the node's id. */
-enum fc_err fc_ld_expand_reference(struct fc_ld *ld, struct fc_ld_context *context,
-                                   const struct fc_ld_term *term, const struct fc_json_view *value,
-                                   struct fc_span *id);
-
-/* Fills `*item` with a scalar that is not a node reference. Leaves its `next` and `index` alone. */
-void fc_ld_init_value(const struct fc_ld_context *context, const struct fc_ld_term *term,
-                      const struct fc_json_view *value, struct fc_ld_item *item);
-
 /* Whether an object under a term with @container @language is a language map. */
 bool fc_ld_is_language_map(const struct fc_ld *ld, const struct fc_json_view *map);
 
@@ -451,47 +439,5 @@ enum fc_err fc_ld_apply_map_key(struct fc_ld *ld, struct fc_ld_context *context,
 /* Converts a value to an RDF literal. If it has no literal form, the term's text is absent. */
 enum fc_err fc_ld_value_to_literal(struct fc_ld *ld, const struct fc_ld_item *item,
                                    struct fc_rdf_term *term);
-
-/* -- to_rdf.c ---------------------------------------------------------------------------------- */
-
-/* Where RDF statements go. The "consumer" is the caller's callback. In this section, a "term" is an
- * RDF term (an IRI, blank node or literal), which is held in a struct fc_ld_part. `s`, `p` and `o`
- * are the subject, predicate and object. */
-struct fc_ld_emitter {
-    struct fc_ld *ld;
-    fc_ld_statement_fn callback;
-    void *ctx;
-    struct fc_ld_part graph;
-};
-
-/* Returns an emitter for the default graph. */
-struct fc_ld_emitter fc_ld_make_emitter(struct fc_ld *ld, fc_ld_statement_fn callback, void *ctx);
-
-/* Passes a statement to the consumer, or drops it if one of its terms is absent. */
-enum fc_err fc_ld_emit(const struct fc_ld_emitter *emitter, const struct fc_ld_part *s,
-                       const struct fc_ld_part *p, const struct fc_ld_part *o);
-
-/* Fills `*part` with the IRI or blank node for an expanded id. `cache_slot`, which may be NULL,
- * becomes its `note`: the place where the consumer may keep its own id for the term. */
-void fc_ld_part_from_id(struct fc_ld_part *part, struct fc_span iri, const uint8_t *at,
-                        uint32_t *cache_slot);
-
-/* Fills `*subject` with a node's term, and clears `*cache_slot`. A node without an id is given a
- * blank node label, which it keeps. */
-enum fc_err fc_ld_part_from_node(struct fc_ld *ld, struct fc_ld_item *node, uint32_t *cache_slot,
-                                 struct fc_ld_part *subject);
-/* Emits an rdf:type statement for each of the node's types. */
-enum fc_err fc_ld_emit_types(const struct fc_ld_emitter *emitter, const struct fc_ld_part *subject,
-                             const struct fc_ld_item *node);
-enum fc_err fc_ld_emit_literal(const struct fc_ld_emitter *emitter, const struct fc_ld_part *s,
-                               const struct fc_ld_part *p, const struct fc_ld_item *value);
-
-/* Emits a statement for each value of the property `p`, and the statements that describe the nodes
- * and lists among these values. */
-enum fc_err fc_ld_emit_values(const struct fc_ld_emitter *emitter, const struct fc_ld_part *s,
-                              const struct fc_ld_part *p, const struct fc_ld_items *values);
-
-/* Emits the statements of top-level nodes. */
-enum fc_err fc_ld_emit_nodes(const struct fc_ld_emitter *emitter, const struct fc_ld_items *nodes);
 
 #endif

@@ -249,9 +249,9 @@ typedef enum fc_err (*fc_ld_statement_fn)(void *ctx, const struct fc_ld_statemen
 enum fc_err fc_ld_to_rdf(struct fc_ld *ld, const struct fc_ld_items *items,
                          fc_ld_statement_fn callback, void *ctx);
 
-/* Starts converting a document directly to statements, which fc_ld_next then emits. This gives the
- * same statements in the same order as fc_ld_expand with fc_ld_to_rdf, but much faster. `used` is
- * as for fc_ld_expand, and is valid after the first fc_ld_next. */
+/* Starts converting a document to statements, which fc_ld_next then emits. This is fc_ld_expand
+ * with fc_ld_to_rdf, but a long list of nodes is expanded in batches, to save memory. `used` is as
+ * for fc_ld_expand, and is valid after the first fc_ld_next. */
 void fc_ld_open(struct fc_ld *ld, struct fc_span text, size_t *used);
 
 /* Emits the statements of the next batch of top-level nodes. Their strings are valid until the next

@@ -118,53 +118,8 @@ enum fc_err fc_ld_object_finish(struct fc_ld_object *object, const struct fc_ld_
 
 /* -- expand.c ---------------------------------------------------------------------------------- */
 
-/* Whether the object is exactly {"@id": "..."}, under a term without a scoped context. `term` may
- * be NULL. Most objects in catalogues have this form or the next, and need none of the general
- * steps. */
-static inline bool fc_ld_is_simple_reference(const struct fc_ld_term *term,
-                                             const struct fc_json_view *object)
-{
-    const struct fc_json_view *id = object->first;
-    return object->count == 1 && id->kind == FC_JSON_TEXT &&
-           fc_span_eq(id->name, fc_span_str("@id")) && !(term && term->context);
-}
-
-/* The same test for {"@value": "...", "@language": "..."}, in that order. */
-static inline bool fc_ld_is_simple_string(const struct fc_ld_term *term,
-                                          const struct fc_json_view *object)
-{
-    const struct fc_json_view *value = object->first;
-    return object->count == 2 && value->kind == FC_JSON_TEXT && value->next->kind == FC_JSON_TEXT &&
-           fc_span_eq(value->name, fc_span_str("@value")) &&
-           fc_span_eq(value->next->name, fc_span_str("@language")) && !(term && term->context);
-}
-
-/* Expands a member's value according to its term. */
-enum fc_err fc_ld_object_expand_member(struct fc_ld_object *object,
-                                       const struct fc_json_view *member,
-                                       const struct fc_ld_term *term, struct fc_ld_result *out);
-
-/* Reports an undefined key. In lenient mode, a value with its own "@context" is read nevertheless,
- * and its nodes are added to `object->node.included`. */
-enum fc_err fc_ld_object_skip_undefined(struct fc_ld_object *object,
-                                        const struct fc_json_view *member);
-
-/* Expands an object whose contexts have been applied. */
-enum fc_err fc_ld_object_expand(struct fc_ld_object *object, const struct fc_ld_place *place,
-                                struct fc_ld_result *out);
-
 /* Expands any JSON value (API, 5.1). */
 enum fc_err fc_ld_expand_element(struct fc_ld *ld, const struct fc_ld_place *place,
                                  const struct fc_json_view *element, struct fc_ld_result *out);
-
-/* Returns the items of an expanded document. If it is only a @graph, these are the graph's
- * contents. */
-struct fc_ld_items fc_ld_unwrap_graph(const struct fc_ld_result *result);
-
-/* -- fast_path.c ------------------------------------------------------------------------------- */
-
-/* Emits the statements of a top-level value, as fc_ld_expand_element would expand it. */
-enum fc_err fc_ld_emit_directly(const struct fc_ld_emitter *emitter,
-                                const struct fc_ld_place *place, const struct fc_json_view *value);
 
 #endif

@@ -8,12 +8,20 @@
 #include "store/rdf/graph/names.h"
 #include "store/rdf/jsonld/reader.h"
 
-static enum fc_err emit_node(const struct fc_ld_emitter *emitter, struct fc_ld_item *node);
-static enum fc_err emit_value(const struct fc_ld_emitter *emitter, const struct fc_ld_part *s,
+/* Where the statements go: to the "consumer", which is the caller's callback. */
+struct emitter {
+    struct fc_ld *ld;
+    fc_ld_statement_fn callback;
+    void *ctx;
+    struct fc_ld_part graph;
+};
+
+static enum fc_err emit_node(const struct emitter *emitter, struct fc_ld_item *node);
+static enum fc_err emit_value(const struct emitter *emitter, const struct fc_ld_part *s,
                               const struct fc_ld_part *p, struct fc_ld_item *item);
 
-enum fc_err fc_ld_emit(const struct fc_ld_emitter *emitter, const struct fc_ld_part *s,
-                       const struct fc_ld_part *p, const struct fc_ld_part *o)
+static enum fc_err emit(const struct emitter *emitter, const struct fc_ld_part *s,
+                        const struct fc_ld_part *p, const struct fc_ld_part *o)
 {
     /* A term without text, such as an @id that expanded to null, drops the statement. */
     if (!s->term.text.data || !p->term.text.data || !o->term.text.data ||
@@ -35,8 +43,8 @@ static void fill_part(struct fc_ld_part *part, enum fc_rdf_kind kind, struct fc_
     part->note = cache_slot;
 }
 
-void fc_ld_part_from_id(struct fc_ld_part *part, struct fc_span iri, const uint8_t *at,
-                        uint32_t *cache_slot)
+static void part_from_id(struct fc_ld_part *part, struct fc_span iri, const uint8_t *at,
+                         uint32_t *cache_slot)
 {
     /* A document's label "_:x" becomes ":x", which cannot clash with a generated one. */
     if (fc_ld_is_blank(iri))
@@ -70,13 +78,13 @@ static enum fc_err make_blank(struct fc_ld *ld, const uint8_t *at, uint32_t *cac
 
 /* Fills `*out` with the node's IRI or blank node. A node without @id gets a new label. That label
  * is stored in `node->id`, with `has_id` left false, so that later calls give the same one. */
-enum fc_err fc_ld_part_from_node(struct fc_ld *ld, struct fc_ld_item *node, uint32_t *cache_slot,
-                                 struct fc_ld_part *out)
+static enum fc_err part_from_node(struct fc_ld *ld, struct fc_ld_item *node, uint32_t *cache_slot,
+                                  struct fc_ld_part *out)
 {
     enum fc_err err = FC_OK;
     *cache_slot = 0;
     if (node->has_id)
-        fc_ld_part_from_id(out, node->id, node->at, cache_slot);
+        part_from_id(out, node->id, node->at, cache_slot);
     else if (node->id.data) /* the label from an earlier call */
         fill_part(out, FC_RDF_BLANK, node->id, node->at, cache_slot);
     else
@@ -87,7 +95,7 @@ enum fc_err fc_ld_part_from_node(struct fc_ld *ld, struct fc_ld_item *node, uint
 }
 
 /* Emits a list as a chain of blank nodes with rdf:first and rdf:rest, which ends in rdf:nil. */
-static enum fc_err emit_list(const struct fc_ld_emitter *emitter, const struct fc_ld_part *s,
+static enum fc_err emit_list(const struct emitter *emitter, const struct fc_ld_part *s,
                              const struct fc_ld_part *p, const struct fc_ld_item *list)
 {
     const struct fc_ld_part first = iri_part(FC_RDF_NS "first", list->at);
@@ -98,7 +106,7 @@ static enum fc_err emit_list(const struct fc_ld_emitter *emitter, const struct f
     for (struct fc_ld_item *item = list->list.first; item && err == FC_OK; item = item->next) {
         err = make_blank(emitter->ld, item->at, nullptr, &cell);
         if (err == FC_OK)
-            err = fc_ld_emit(emitter, &subject, &predicate, &cell);
+            err = emit(emitter, &subject, &predicate, &cell);
         if (err == FC_OK)
             err = emit_value(emitter, &cell, &first, item);
         subject = cell;
@@ -106,7 +114,7 @@ static enum fc_err emit_list(const struct fc_ld_emitter *emitter, const struct f
     }
     if (err != FC_OK)
         return err;
-    return fc_ld_emit(emitter, &subject, &predicate, &nil);
+    return emit(emitter, &subject, &predicate, &nil);
 }
 
 static struct fc_span direction_text(const struct fc_ld_item *item)
@@ -127,9 +135,8 @@ static enum fc_err copy_lower_case(struct fc_ld *ld, struct fc_span text, struct
 }
 
 /* A compound literal: a node with the string, its language and its direction. */
-static enum fc_err emit_compound_literal(const struct fc_ld_emitter *emitter,
-                                         const struct fc_ld_part *s, const struct fc_ld_part *p,
-                                         const struct fc_ld_item *item)
+static enum fc_err emit_compound_literal(const struct emitter *emitter, const struct fc_ld_part *s,
+                                         const struct fc_ld_part *p, const struct fc_ld_item *item)
 {
     const struct fc_ld_part value = iri_part(FC_RDF_NS "value", item->at);
     const struct fc_ld_part language = iri_part(FC_RDF_NS "language", item->at);
@@ -140,18 +147,18 @@ static enum fc_err emit_compound_literal(const struct fc_ld_emitter *emitter,
 
     enum fc_err err = make_blank(emitter->ld, item->at, nullptr, &node);
     if (err == FC_OK)
-        err = fc_ld_emit(emitter, s, p, &node);
+        err = emit(emitter, s, p, &node);
     if (err == FC_OK)
-        err = fc_ld_emit(emitter, &node, &value, &text);
+        err = emit(emitter, &node, &value, &text);
     if (err == FC_OK && item->language.data) {
         err = copy_lower_case(emitter->ld, item->language, &text.term.text);
         if (err == FC_OK)
-            err = fc_ld_emit(emitter, &node, &language, &text);
+            err = emit(emitter, &node, &language, &text);
     }
     text.term.text = direction_text(item);
     if (err != FC_OK)
         return err;
-    return fc_ld_emit(emitter, &node, &direction, &text);
+    return emit(emitter, &node, &direction, &text);
 }
 
 /* Encodes the language and the direction in the datatype, such as i18n:ar_rtl. */
@@ -170,8 +177,8 @@ static enum fc_err set_i18n_datatype(struct fc_ld *ld, const struct fc_ld_item *
     return fc_ld_concat(ld, tag, direction_text(item), &term->datatype);
 }
 
-enum fc_err fc_ld_emit_literal(const struct fc_ld_emitter *emitter, const struct fc_ld_part *s,
-                               const struct fc_ld_part *p, const struct fc_ld_item *item)
+static enum fc_err emit_literal(const struct emitter *emitter, const struct fc_ld_part *s,
+                                const struct fc_ld_part *p, const struct fc_ld_item *item)
 {
     /* Only a string with a @direction needs the reader's option for encoding directions.
      * FC_LD_DROPPED gives an ordinary literal. */
@@ -187,28 +194,28 @@ enum fc_err fc_ld_emit_literal(const struct fc_ld_emitter *emitter, const struct
         err = set_i18n_datatype(emitter->ld, item, &literal.term);
     if (err != FC_OK)
         return err;
-    return fc_ld_emit(emitter, s, p, &literal);
+    return emit(emitter, s, p, &literal);
 }
 
-static enum fc_err emit_value(const struct fc_ld_emitter *emitter, const struct fc_ld_part *s,
+static enum fc_err emit_value(const struct emitter *emitter, const struct fc_ld_part *s,
                               const struct fc_ld_part *p, struct fc_ld_item *item)
 {
     struct fc_ld_part object;
     uint32_t cache_slot;
     if (item->kind == FC_LD_VALUE)
-        return fc_ld_emit_literal(emitter, s, p, item);
+        return emit_literal(emitter, s, p, item);
     if (item->kind == FC_LD_LIST)
         return emit_list(emitter, s, p, item);
-    enum fc_err err = fc_ld_part_from_node(emitter->ld, item, &cache_slot, &object);
+    enum fc_err err = part_from_node(emitter->ld, item, &cache_slot, &object);
     if (err == FC_OK)
-        err = fc_ld_emit(emitter, s, p, &object);
+        err = emit(emitter, s, p, &object);
     if (err != FC_OK)
         return err;
     return emit_node(emitter, item);
 }
 
-enum fc_err fc_ld_emit_values(const struct fc_ld_emitter *emitter, const struct fc_ld_part *s,
-                              const struct fc_ld_part *p, const struct fc_ld_items *values)
+static enum fc_err emit_values(const struct emitter *emitter, const struct fc_ld_part *s,
+                               const struct fc_ld_part *p, const struct fc_ld_items *values)
 {
     enum fc_err err = FC_OK;
     for (struct fc_ld_item *item = values->first; item && err == FC_OK; item = item->next)
@@ -216,7 +223,7 @@ enum fc_err fc_ld_emit_values(const struct fc_ld_emitter *emitter, const struct 
     return err;
 }
 
-enum fc_err fc_ld_emit_nodes(const struct fc_ld_emitter *emitter, const struct fc_ld_items *nodes)
+static enum fc_err emit_nodes(const struct emitter *emitter, const struct fc_ld_items *nodes)
 {
     enum fc_err err = FC_OK;
     for (struct fc_ld_item *item = nodes->first; item && err == FC_OK; item = item->next)
@@ -226,75 +233,69 @@ enum fc_err fc_ld_emit_nodes(const struct fc_ld_emitter *emitter, const struct f
 }
 
 /* Emits a reverse property: each of its values is the subject of a statement about `object`. */
-static enum fc_err emit_reverse(const struct fc_ld_emitter *emitter,
-                                const struct fc_ld_part *object,
+static enum fc_err emit_reverse(const struct emitter *emitter, const struct fc_ld_part *object,
                                 const struct fc_ld_property *property)
 {
     struct fc_ld_part p;
     uint32_t predicate_slot = 0, referrer_slot;
     enum fc_err err = FC_OK;
-    fc_ld_part_from_id(&p, property->iri, property->at, &predicate_slot);
+    part_from_id(&p, property->iri, property->at, &predicate_slot);
     for (struct fc_ld_item *item = property->items.first; item && err == FC_OK; item = item->next) {
         struct fc_ld_part referrer = {};
-        err = fc_ld_part_from_node(emitter->ld, item, &referrer_slot, &referrer);
+        err = part_from_node(emitter->ld, item, &referrer_slot, &referrer);
         if (err == FC_OK)
-            err = fc_ld_emit(emitter, &referrer, &p, object);
+            err = emit(emitter, &referrer, &p, object);
         if (err == FC_OK)
             err = emit_node(emitter, item);
     }
     return err;
 }
 
-enum fc_err fc_ld_emit_types(const struct fc_ld_emitter *emitter, const struct fc_ld_part *subject,
-                             const struct fc_ld_item *node)
+static enum fc_err emit_types(const struct emitter *emitter, const struct fc_ld_part *subject,
+                              const struct fc_ld_item *node)
 {
     struct fc_ld_part predicate, type;
     enum fc_err err = FC_OK;
     fill_part(&predicate, FC_RDF_IRI, fc_span(FC_RDF_TYPE, sizeof FC_RDF_TYPE - 1), node->at,
               nullptr);
     for (const struct fc_ld_name *name = node->types; name && err == FC_OK; name = name->next) {
-        fc_ld_part_from_id(&type, name->iri, name->at, nullptr);
-        err = fc_ld_emit(emitter, subject, &predicate, &type);
+        part_from_id(&type, name->iri, name->at, nullptr);
+        err = emit(emitter, subject, &predicate, &type);
     }
     return err;
 }
 
-static enum fc_err emit_node(const struct fc_ld_emitter *emitter, struct fc_ld_item *node)
+static enum fc_err emit_node(const struct emitter *emitter, struct fc_ld_item *node)
 {
     struct fc_ld_part subject, predicate;
     uint32_t cache_slot, predicate_slot;
-    enum fc_err err = fc_ld_part_from_node(emitter->ld, node, &cache_slot, &subject);
+    enum fc_err err = part_from_node(emitter->ld, node, &cache_slot, &subject);
     if (err == FC_OK)
-        err = fc_ld_emit_types(emitter, &subject, node);
+        err = emit_types(emitter, &subject, node);
     for (const struct fc_ld_property *property = node->properties.first; property && err == FC_OK;
          property = property->next) {
         predicate_slot = 0;
-        fc_ld_part_from_id(&predicate, property->iri, property->at, &predicate_slot);
-        err = fc_ld_emit_values(emitter, &subject, &predicate, &property->items);
+        part_from_id(&predicate, property->iri, property->at, &predicate_slot);
+        err = emit_values(emitter, &subject, &predicate, &property->items);
     }
     for (const struct fc_ld_property *property = node->reverse ? node->reverse->first : nullptr;
          property && err == FC_OK; property = property->next)
         err = emit_reverse(emitter, &subject, property);
     if (err == FC_OK && node->included.first)
-        err = fc_ld_emit_nodes(emitter, &node->included);
+        err = emit_nodes(emitter, &node->included);
     if (err != FC_OK || !node->graph.first)
         return err;
 
     /* The contents of the node's @graph go into the graph that is named after the node. */
-    struct fc_ld_emitter inner = *emitter;
+    struct emitter inner = *emitter;
     inner.graph = subject;
-    return fc_ld_emit_nodes(&inner, &node->graph);
-}
-
-struct fc_ld_emitter fc_ld_make_emitter(struct fc_ld *ld, fc_ld_statement_fn callback, void *ctx)
-{
-    /* The empty IRI stands for the default graph. */
-    return (struct fc_ld_emitter){ld, callback, ctx, iri_part("", nullptr)};
+    return emit_nodes(&inner, &node->graph);
 }
 
 enum fc_err fc_ld_to_rdf(struct fc_ld *ld, const struct fc_ld_items *items,
                          fc_ld_statement_fn callback, void *ctx)
 {
-    const struct fc_ld_emitter emitter = fc_ld_make_emitter(ld, callback, ctx);
-    return fc_ld_emit_nodes(&emitter, items);
+    /* The empty IRI stands for the default graph. */
+    const struct emitter emitter = {ld, callback, ctx, iri_part("", nullptr)};
+    return emit_nodes(&emitter, items);
 }

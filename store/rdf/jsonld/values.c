@@ -9,39 +9,25 @@
 #include "store/rdf/jsonld/compact.h"
 #include "store/rdf/jsonld/reader.h"
 
-bool fc_ld_is_coerced_to_id(const struct fc_ld_term *term, const struct fc_json_view *value)
+/* Whether the term turns this value into a node reference, through "@type": "@id" or "@vocab". */
+static bool is_coerced_to_id(const struct fc_ld_term *term, const struct fc_json_view *value)
 {
     return term && value->kind == FC_JSON_TEXT &&
            (term->type.keyword == FC_LD_AT_ID || term->type.keyword == FC_LD_AT_VOCAB);
 }
 
-enum fc_err fc_ld_expand_reference(struct fc_ld *ld, struct fc_ld_context *context,
-                                   const struct fc_ld_term *term, const struct fc_json_view *value,
-                                   struct fc_span *id)
-{
-    struct fc_ld_iri iri = {};
-    unsigned flags = term->type.keyword == FC_LD_AT_VOCAB ? FC_LD_USE_VOCAB : 0;
-    enum fc_err err = fc_ld_expand_id(ld, context, value->text, value->at, flags, &iri);
-    *id = iri.text;
-    return err;
-}
-
-void fc_ld_init_value(const struct fc_ld_context *context, const struct fc_ld_term *term,
+/* Fills a new item with a scalar that is not a node reference. */
+static void set_value(const struct fc_ld_context *context, const struct fc_ld_term *term,
                       const struct fc_json_view *value, struct fc_ld_item *item)
 {
     static const struct fc_ld_term plain = {};
-    bool is_untyped_string = value->kind == FC_JSON_TEXT && !(term && term->type.text.data);
     if (!term)
         term = &plain;
-    item->kind = FC_LD_VALUE;
-    item->at = value->at;
     item->value = value;
     item->type = term->type.text;
-    item->language = term->has_language ? term->language : context->language;
-    item->direction = term->has_direction ? term->direction : context->direction;
-    if (!is_untyped_string) {
-        item->language = fc_span(nullptr, 0);
-        item->direction = FC_LD_NO_DIRECTION;
+    if (value->kind == FC_JSON_TEXT && !item->type.data) {
+        item->language = term->has_language ? term->language : context->language;
+        item->direction = term->has_direction ? term->direction : context->direction;
     }
 }
 
@@ -49,17 +35,22 @@ enum fc_err fc_ld_expand_value(struct fc_ld *ld, struct fc_ld_context *context,
                                const struct fc_ld_term *term, const struct fc_json_view *value,
                                struct fc_ld_item **out)
 {
-    bool reference = fc_ld_is_coerced_to_id(term, value);
+    bool reference = is_coerced_to_id(term, value);
     struct fc_ld_item *item = *out =
         fc_ld_new_item(ld, reference ? FC_LD_NODE : FC_LD_VALUE, value->at);
     if (!item)
         return fc_ld_no_memory(ld);
     if (!reference) {
-        fc_ld_init_value(context, term, value, item);
+        set_value(context, term, value, item);
         return FC_OK;
     }
+
+    struct fc_ld_iri iri = {};
+    unsigned flags = term->type.keyword == FC_LD_AT_VOCAB ? FC_LD_USE_VOCAB : 0;
+    enum fc_err err = fc_ld_expand_id(ld, context, value->text, value->at, flags, &iri);
     item->has_id = true;
-    return fc_ld_expand_reference(ld, context, term, value, &item->id);
+    item->id = iri.text;
+    return err;
 }
 
 /* Where a language map is expected, real documents also put a value object: {"@value": "T",
