@@ -23,7 +23,7 @@ add_folders(fc_config util/config)
 target_link_libraries(fc_config PUBLIC fc_util PRIVATE PkgConfig::YAML)
 
 add_folders(fc_json util/json)
-target_link_libraries(fc_json PUBLIC fc_util PRIVATE PkgConfig::JANSSON PkgConfig::SODIUM m)
+target_link_libraries(fc_json PUBLIC fc_util PRIVATE PkgConfig::SODIUM m)
 
 add_folders(fc_rdf rdf)
 target_link_libraries(fc_rdf PUBLIC fc_json PRIVATE PkgConfig::EXPAT PkgConfig::CRYPTO

@@ -13,6 +13,8 @@ enum fc_err fc_json_compact(struct fc_span bytes, struct fc_buf *out);
 /* The same over many lines, for people. */
 enum fc_err fc_json_indent(struct fc_span bytes, struct fc_buf *out);
 
+enum { FC_JSON_VALUE_DEPTH_MAX = 2048 }; /* nesting of a value of json.h, which counts scalars */
+
 enum fc_json_tree {
     FC_JSON_TREE_IN_PLACE, /* view.h: the text is not changed */
     /* For the other two the parser reads a copy of the text, in which strings get their NUL. */
@@ -34,7 +36,7 @@ struct fc_json_loader {
     size_t values_max;
     /* Results. */
     size_t values;
-    bool has_duplicates;
+    const struct fc_json_view *last_duplicate; /* the latest member with a repeated name, or NULL */
     bool has_oversized; /* a value was refused for a number of store/util/json/numbers.h */
 };
 /* Reads one value of any kind into `top` and the parser's arena. On failure the parser's error is

@@ -9,8 +9,6 @@
 #include "store/util/sorted.h"
 #include "store/util/text_encoding.h"
 
-enum { NESTING_MAX = 2048 };
-
 struct tree {
     struct fc_json_view top; /* first, so that its address is the tree's */
     struct fc_arena arena;
@@ -36,7 +34,7 @@ static enum fc_err load_tree(struct fc_span bytes, enum fc_json_duplicates dupli
         .parser = {.at = tree->text, .end = tree->text + bytes.len, .arena = &tree->arena},
         .tree = FC_JSON_TREE_VALUE,
         .duplicates = duplicates,
-        .depth_max = NESTING_MAX,
+        .depth_max = FC_JSON_VALUE_DEPTH_MAX,
         .values_max = UINT32_MAX,
     };
     if (fc_json_loader_read(&loader, &tree->top) && !fc_json_parser_peek(&loader.parser) &&

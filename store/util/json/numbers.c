@@ -27,8 +27,8 @@ bool fc_numbers_is_oversized(struct fc_span number)
     return errno == ERANGE;
 }
 
-/* Finds the next oversized number from `*at` on, skipping strings. */
-bool fc_numbers_beyond(struct fc_span text, size_t *at, struct fc_span *number)
+/* Finds the next oversized number from `*at` on, skipping strings, and advances `*at` past it. */
+static bool find_oversized(struct fc_span text, size_t *at, struct fc_span *number)
 {
     for (size_t i = *at; i < text.len; i++) {
         uint8_t c = text.data[i];
@@ -56,7 +56,7 @@ enum fc_err fc_numbers_bring_in(struct fc_span text, struct fc_buf *out)
 {
     size_t at = 0, copied = 0;
     struct fc_span number;
-    while (fc_numbers_beyond(text, &at, &number)) {
+    while (find_oversized(text, &at, &number)) {
         char nearest[40];
         double value = strtod((const char *)number.data, nullptr);
         snprintf(nearest, sizeof nearest, "%.17e", isinf(value) ? copysign(DBL_MAX, value) : value);

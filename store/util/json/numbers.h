@@ -1,5 +1,5 @@
 /* Oversized JSON numbers, such as 18446744073709551615 and 1e400, which fit neither 64 bits nor a
- * double. They are valid JSON, but neither jansson nor a value of json.h can hold one. */
+ * double. They are valid JSON, but a value of json.h cannot hold one. */
 #ifndef FC_STORE_UTIL_JSON_NUMBERS_H
 #define FC_STORE_UTIL_JSON_NUMBERS_H
 
@@ -7,10 +7,6 @@
 
 /* Whether `number` is oversized. In memory, it must be followed by a byte that ends a number. */
 bool fc_numbers_is_oversized(struct fc_span number);
-
-/* Finds the next oversized number in JSON text, starting at `*at` (initially 0), and advances `*at`
- * past it. Returns false if there is none. */
-bool fc_numbers_beyond(struct fc_span text, size_t *at, struct fc_span *number);
 
 /* Appends the text with each oversized number replaced by the nearest double. Returns FC_E_MISSING
  * if it has no such number, or FC_E_NOMEM. */

@@ -92,10 +92,12 @@ bool fc_json_parser_unescape(struct fc_json_parser *parser, struct fc_span *text
         if (end >= parser->end || *end != '\\')
             break;
         if (read_escape(&end, parser->end) == invalid_code)
-            return fc_json_parser_fail(parser);
+            return fc_json_parser_fail(parser, FC_JSON_INVALID_ESCAPE);
     }
-    if (end == parser->end || *end != '"')
-        return fc_json_parser_fail(parser);
+    if (end == parser->end)
+        return fc_json_parser_fail(parser, FC_JSON_EXPECTED_QUOTE);
+    if (*end != '"')
+        return fc_json_parser_fail(parser, FC_JSON_CONTROL_CHARACTER);
 
     uint8_t *out = fc_arena_alloc(parser->arena, (size_t)(end - at)); /* escapes always shrink */
     if (!out) {
@@ -111,8 +113,11 @@ bool fc_json_parser_unescape(struct fc_json_parser *parser, struct fc_span *text
             break;
         at = escape;
         uint32_t code = read_code_point(parser, &at, end);
-        if (code == invalid_code)
-            return fc_json_parser_fail(parser);
+        if (code == invalid_code || (code == 0 && parser->refuses_nul)) {
+            parser->at = escape;
+            return fc_json_parser_fail(parser, code == 0 ? FC_JSON_ESCAPED_NUL
+                                                         : FC_JSON_UNPAIRED_SURROGATE);
+        }
         out += fc_utf8_put(out, code);
     }
     text->len = (size_t)(out - text->data);
@@ -167,6 +172,7 @@ enum fc_json_kind fc_json_parser_scalar(struct fc_json_parser *parser, struct fc
         kind = read_number(parser);
     *text = fc_span(start, (size_t)(parser->at - start));
     if (kind == FC_JSON_NONE)
-        (void)fc_json_parser_fail(parser);
+        (void)fc_json_parser_fail(parser,
+                                  text->len > 0 ? FC_JSON_EXPECTED_DIGIT : FC_JSON_EXPECTED_VALUE);
     return kind;
 }

@@ -1,6 +1,6 @@
 /* Pull parser for JSON (RFC 8259). It checks the syntax and decodes strings; the caller builds
- * what it needs, and checks the encoding, the depth and duplicate names. Syntax errors are
- * described for users by store/util/json/strict.h. */
+ * what it needs, and checks the encoding, the depth and duplicate names. After a syntax error, it
+ * has the cause and the position, which syntax_error.c turns into a message. */
 #ifndef FC_STORE_UTIL_JSON_PARSER_H
 #define FC_STORE_UTIL_JSON_PARSER_H
 
@@ -17,12 +17,33 @@ enum fc_json_seen {
     FC_JSON_SEEN_IRREGULAR = 8, /* \u0000, or something that only `lenient` allows */
 };
 
+/* The cause of a syntax error. */
+enum fc_json_cause {
+    FC_JSON_EXPECTED_CONTAINER, /* an object or array, at the top level */
+    FC_JSON_EXPECTED_VALUE,
+    FC_JSON_EXPECTED_NAME,
+    FC_JSON_EXPECTED_COLON,
+    FC_JSON_EXPECTED_OBJECT_END, /* or a comma */
+    FC_JSON_EXPECTED_ARRAY_END,  /* or a comma */
+    FC_JSON_EXPECTED_DIGIT,
+    FC_JSON_EXPECTED_QUOTE,
+    FC_JSON_EXPECTED_END,
+    FC_JSON_CONTROL_CHARACTER,
+    FC_JSON_INVALID_ESCAPE,
+    FC_JSON_UNPAIRED_SURROGATE,
+    FC_JSON_ESCAPED_NUL,
+    FC_JSON_DUPLICATE_NAME,
+};
+
 struct fc_json_parser {
     const uint8_t *at, *end;
-    struct fc_arena *arena; /* for strings that contain escapes */
-    bool lenient;           /* accept unpaired surrogates, and \v and \f as white space */
-    unsigned seen;          /* enum fc_json_seen: what the input has contained so far */
-    enum fc_err err;        /* FC_E_JSON with `at` near the error, or the arena's error */
+    struct fc_arena *arena;   /* for strings that contain escapes */
+    bool lenient;             /* accept unpaired surrogates, and \v and \f as white space */
+    bool refuses_nul;         /* \u0000 is an error */
+    unsigned seen;            /* enum fc_json_seen: what the input has contained so far */
+    enum fc_err err;          /* FC_E_JSON with `at` on the error, or the arena's error */
+    enum fc_json_cause cause; /* of FC_E_JSON */
+    struct fc_span duplicate; /* the name, for FC_JSON_DUPLICATE_NAME */
 };
 
 /* The less common cases of the inline functions below. */
@@ -31,9 +52,10 @@ bool fc_json_parser_unescape(struct fc_json_parser *parser, struct fc_span *text
 enum fc_json_kind fc_json_parser_scalar(struct fc_json_parser *parser, struct fc_span *text);
 
 /* Records a syntax error and returns false. */
-static inline bool fc_json_parser_fail(struct fc_json_parser *parser)
+static inline bool fc_json_parser_fail(struct fc_json_parser *parser, enum fc_json_cause cause)
 {
     parser->err = FC_E_JSON;
+    parser->cause = cause;
     return false;
 }
 
@@ -60,7 +82,7 @@ static inline bool fc_json_parser_accept(struct fc_json_parser *parser, uint8_t 
 static inline bool fc_json_parser_string(struct fc_json_parser *parser, struct fc_span *text)
 {
     if (fc_json_parser_peek(parser) != '"')
-        return fc_json_parser_fail(parser);
+        return fc_json_parser_fail(parser, FC_JSON_EXPECTED_NAME);
     const uint8_t *start = parser->at + 1, *mark = fc_json_find_special(start, parser->end);
     if (mark == parser->end || *mark != '"')
         return fc_json_parser_unescape(parser, text);
@@ -75,7 +97,7 @@ static inline bool fc_json_parser_name(struct fc_json_parser *parser, struct fc_
     if (!fc_json_parser_string(parser, name))
         return false;
     if (!fc_json_parser_accept(parser, ':'))
-        return fc_json_parser_fail(parser);
+        return fc_json_parser_fail(parser, FC_JSON_EXPECTED_COLON);
     return true;
 }
 
@@ -102,7 +124,8 @@ static inline bool fc_json_parser_more(struct fc_json_parser *parser, bool objec
     if (fc_json_parser_accept(parser, object ? '}' : ']'))
         return false;
     if (count > 0)
-        return fc_json_parser_fail(parser);
+        return fc_json_parser_fail(parser, object ? FC_JSON_EXPECTED_OBJECT_END
+                                                  : FC_JSON_EXPECTED_ARRAY_END);
     return true;
 }
 

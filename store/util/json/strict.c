@@ -1,69 +1,47 @@
 #include "store/util/json/strict.h"
 
-#include <jansson.h>
-#include <stdlib.h>
-#include <string.h>
-
 #include "store/util/json/inside.h"
-#include "store/util/json/numbers.h"
+#include "store/util/json/syntax_error.h"
+#include "store/util/pack.h"
 
-/* What people meet, in their words; the rest as the library says it. */
-static void say(const json_error_t *error, struct fc_error *fault)
+static void parse_whole(struct fc_json_loader *loader)
 {
-    enum json_error_code code = json_error_code(error);
-    const char *byte = strstr(error->text, "0x"), *text = error->text;
-    fault->line = error->line > 0 ? (unsigned)error->line : 0;
-    fault->column = error->column > 0 ? (unsigned)error->column : 0;
-    if (code == json_error_invalid_utf8) {
-        (void)fc_error_set(fault, FC_E_JSON,
-                           "not UTF-8 (byte %.4s): save it as UTF-8, or convert it, as with iconv -f "
-                           "WINDOWS-1252 -t UTF-8",
-                           byte ? byte : "?");
-        return;
-    }
-    if (code == json_error_null_character || code == json_error_null_byte_in_key)
-        text = "this string contains a null character (\\u0000): remove it";
-    else if (strcmp(text, "string or '}' expected near '}'") == 0 ||
-             strcmp(text, "unexpected token near ']'") == 0)
-        text = "trailing comma before this bracket";
-    (void)fc_error_set(fault, FC_E_JSON, "%s", text);
+    struct fc_json_parser *parser = &loader->parser;
+    struct fc_json_view top;
+    const uint8_t first = fc_json_parser_peek(parser);
+    if (first != '{' && first != '[')
+        (void)fc_json_parser_fail(parser, FC_JSON_EXPECTED_CONTAINER);
+    else if (fc_json_loader_read(loader, &top) && fc_json_parser_peek(parser) != 0)
+        (void)fc_json_parser_fail(parser, FC_JSON_EXPECTED_END);
 }
 
-/* Once more with a 1 and blanks in the place of large numbers, so that all else stays where it is.
- */
-static json_t *load_without_large(struct fc_span text, json_error_t *error)
+enum fc_err fc_strict_check(struct fc_span text, struct fc_error *error)
 {
-    struct fc_span number;
-    uint8_t *copy = malloc(text.len);
-    json_t *loaded = NULL;
-    if (!copy)
-        return NULL;
-    memcpy(copy, text.data, text.len);
-    for (size_t at = 0; fc_numbers_beyond(text, &at, &number);) {
-        memset(copy + (number.data - text.data), ' ', number.len);
-        copy[number.data - text.data] = '1';
-    }
-    loaded = json_loadb((const char *)copy, text.len, JSON_REJECT_DUPLICATES, error);
-    free(copy);
-    return loaded;
-}
+    if (text.len == 0)
+        text = fc_span_str("");
+    fc_error_clear(error);
+    if (!fc_utf8_valid(text))
+        return fc_json_encoding_error(text, error);
 
-enum fc_err fc_strict_check(struct fc_span text, struct fc_error *fault)
-{
-    json_error_t error;
-    fc_error_clear(fault);
-    size_t len;
-    enum fc_err err = fc_json_regular_len(text, 0, &len);
-    if (err != FC_OK || len > 0) /* jansson only sees what may be wrong, and describes it */
-        return err;
-    json_t *loaded = json_loadb((const char *)text.data, text.len, JSON_REJECT_DUPLICATES, &error);
-    if (!loaded && json_error_code(&error) == json_error_numeric_overflow)
-        loaded = load_without_large(text, &error);
-    if (loaded) {
-        json_decref(loaded);
-        return FC_OK;
+    struct fc_arena arena = {};
+    struct fc_json_loader loader = {
+        .parser = {.at = text.data,
+                   .end = text.data + text.len,
+                   .arena = &arena,
+                   .refuses_nul = true},
+        .tree = FC_JSON_TREE_IN_PLACE,
+        .duplicates = FC_JSON_REFUSE,
+        .depth_max = FC_JSON_VALUE_DEPTH_MAX - 1, /* here, a scalar does not count as a level */
+        .values_max = SIZE_MAX,
+    };
+    parse_whole(&loader);
+    enum fc_err err = loader.parser.err;
+    if (err == FC_E_JSON) {
+        err = fc_json_syntax_error(&loader.parser, text, error);
+    } else if (err == FC_E_BOUND) {
+        fc_json_depth_error(&loader.parser, text, loader.depth_max, error);
+        err = FC_E_JSON;
     }
-    if (fault)
-        say(&error, fault);
-    return json_error_code(&error) == json_error_out_of_memory ? FC_E_NOMEM : FC_E_JSON;
+    fc_arena_finish(&arena);
+    return err;
 }

@@ -6,7 +6,7 @@
 #include "store/util/bytes.h"
 
 /* UTF-8, no name twice in an object, no U+0000, an object or array at the top. FC_E_JSON with the
- * fault, unless it is NULL; FC_E_NOMEM. */
-enum fc_err fc_strict_check(struct fc_span text, struct fc_error *fault);
+ * error, unless it is NULL; FC_E_NOMEM. */
+enum fc_err fc_strict_check(struct fc_span text, struct fc_error *error);
 
 #endif

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "store/util/json/inside.h"
-#include "store/util/json/strict.h"
+#include "store/util/json/syntax_error.h"
 #include "store/util/pack.h"
 
 void fc_json_view_place(struct fc_span text, const uint8_t *at, unsigned *line, unsigned *column)
@@ -25,24 +25,6 @@ void fc_json_view_place(struct fc_span text, const uint8_t *at, unsigned *line, 
             ++*column;
 }
 
-/* Syntax errors are described by fc_strict_check, so that all readers report them alike. */
-static void describe_error(const struct fc_json_parser *parser, struct fc_span text,
-                           struct fc_error *error)
-{
-    if (!error)
-        return;
-    if (parser->err == FC_E_JSON && fc_strict_check(text, error) == FC_E_JSON)
-        return;
-
-    const bool too_deep = parser->err == FC_E_BOUND && !parser->arena->over_limit;
-    if (parser->err == FC_E_JSON || too_deep) {
-        fc_json_view_place(text, parser->at, &error->line, &error->column);
-        (void)fc_error_set(error, parser->err, "%s",
-                           parser->err == FC_E_JSON ? "the JSON syntax is not valid here"
-                                                    : "nested too deeply: the limit is 128 levels");
-    }
-}
-
 /* With `known_utf8`, the encoding is not checked again. With `must_end`, nothing may follow the
  * value. */
 static enum fc_err read_root(struct fc_arena *arena, struct fc_span text, bool known_utf8,
@@ -54,18 +36,21 @@ static enum fc_err read_root(struct fc_arena *arena, struct fc_span text, bool k
     struct fc_json_parser parser = {.at = text.data, .end = text.data + text.len, .arena = arena};
     fc_error_clear(error);
     *value = nullptr;
-    if (known_utf8 || fc_utf8_valid(text))
-        *value = fc_json_view_build(&parser);
-    else
-        parser.err = FC_E_JSON;
+    *used = 0;
+    if (!known_utf8 && !fc_utf8_valid(text))
+        return fc_json_encoding_error(text, error);
 
+    *value = fc_json_view_build(&parser);
     if (*value) {
         const uint8_t next = fc_json_parser_peek(&parser); /* skips trailing white space */
         if (next != 0 && must_end)
-            parser.err = FC_E_JSON;
+            (void)fc_json_parser_fail(&parser, FC_JSON_EXPECTED_END);
     }
     *used = (size_t)(parser.at - text.data);
-    describe_error(&parser, text, error);
+    if (parser.err == FC_E_JSON)
+        return fc_json_syntax_error(&parser, text, error);
+    if (parser.err == FC_E_BOUND && !arena->over_limit)
+        fc_json_depth_error(&parser, text, FC_JSON_VIEW_DEPTH_MAX, error);
     return parser.err;
 }
 

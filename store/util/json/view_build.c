@@ -58,7 +58,7 @@ static int by_hash_name_position(const void *a, const void *b)
 static void drop_duplicate(struct fc_json_loader *loader, const struct fc_json_view *earlier,
                            struct fc_json_view *later)
 {
-    loader->has_duplicates = true;
+    loader->last_duplicate = later;
     if (loader->duplicates == FC_JSON_KEEP_LAST) {
         const struct fc_json_view *next = earlier->next;
         *writable(earlier) = *later;
@@ -184,8 +184,8 @@ static inline bool finish_string(struct fc_json_loader *loader, struct fc_span *
     return true;
 }
 
-/* Finishes a number or literal. For FC_JSON_TREE_VALUE, it rejects oversized numbers and, like
- * fc_strict_check, ignores one NUL after the token. */
+/* Finishes a number or literal. For FC_JSON_TREE_VALUE, it rejects oversized numbers and ignores
+ * one NUL after the token. */
 static bool finish_scalar(struct fc_json_loader *loader, struct fc_json_view *value)
 {
     struct fc_json_parser *parser = &loader->parser;
@@ -243,8 +243,11 @@ static bool read_elements(struct fc_json_loader *loader, struct fc_json_view *pa
         !drop_duplicates_by_sorting(loader, parent))
         return false;
     /* If fewer elements were kept than parsed, there were duplicate names. */
-    if (parent->count < parsed && loader->duplicates == FC_JSON_REFUSE)
-        return fail(loader, FC_E_JSON);
+    if (parent->count < parsed && loader->duplicates == FC_JSON_REFUSE) {
+        parser->at = loader->last_duplicate->at;
+        parser->duplicate = loader->last_duplicate->name;
+        return fc_json_parser_fail(parser, FC_JSON_DUPLICATE_NAME);
+    }
 
     if (loader->tree == FC_JSON_TREE_DOCUMENT)
         parent->source_len = (uint32_t)(parser->at - parent->at);
@@ -289,7 +292,7 @@ const struct fc_json_view *fc_json_view_build(struct fc_json_parser *parser)
 {
     uint8_t first = fc_json_parser_peek(parser);
     if (first != '{' && first != '[') {
-        (void)fc_json_parser_fail(parser);
+        (void)fc_json_parser_fail(parser, FC_JSON_EXPECTED_CONTAINER);
         return nullptr;
     }
     /* The zero defaults select FC_JSON_TREE_IN_PLACE, and refuse duplicate names. */

@@ -1,5 +1,5 @@
 /* Every document is parsed leniently, because whatever is already stored must stay readable. For a
- * strict load, the slower fc_strict_check runs as well, but only if the lenient pass failed or met
+ * strict load, fc_strict_check runs as well, but only if the lenient pass failed or met
  * something that strict JSON may forbid. The parser flags such things as FC_JSON_SEEN_IRREGULAR; a
  * document without them is called regular. */
 #include "store/util/json/view_load.h"
@@ -82,15 +82,14 @@ static enum fc_err load_leniently(struct fc_arena *arena, struct fc_span text,
     /* check_strictly counts an empty array or object twice, so it may find too many values in a
      * document that has more than half the limit. */
     *needs_strict_check = parser->err != FC_OK || parser->at < parser->end ||
-                          loader.has_duplicates || (parser->seen & FC_JSON_SEEN_IRREGULAR) ||
+                          loader.last_duplicate || (parser->seen & FC_JSON_SEEN_IRREGULAR) ||
                           loader.values > FC_JSON_LOAD_VALUES_MAX / 2;
     *value = root;
     return parser->err;
 }
 
 /* Runs fc_strict_check, unless the text exceeds the limits on depth and values. Those are estimated
- * first, from brackets and commas alone, because fc_strict_check needs a few hundred bytes of
- * memory for each value when it describes a syntax error. */
+ * first, from brackets and commas alone, because fc_strict_check needs memory for each value. */
 static enum fc_err check_strictly(struct fc_span text, struct fc_error *error)
 {
     size_t values = 1;

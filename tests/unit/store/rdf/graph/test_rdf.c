@@ -165,7 +165,7 @@ static void faults_say_what_and_where(void **state)
         {FC_RDF_XML, X "<d:X rdf:about='rel'/></rdf:RDF>", 1, "base"},
         {FC_RDF_XML, X "\n<d:X rdf:ID='1'>", 2, ""},
         {FC_RDF_XML, "", 1, "is it truncated?"},
-        {FC_RDF_JSON_LD, "{\n\"a\":}", 2, "unexpected token"},
+        {FC_RDF_JSON_LD, "{\n\"a\":}", 2, "expected a value"},
         {FC_RDF_JSON_LD, "\"x\"", 1, ""},
         {FC_RDF_JSON_LD, "{\"@context\":\"https://x/\"}", 1, "are never fetched"},
         {FC_RDF_JSON_LD, "{\"@context\":{\"@import\":\"https://x/\"}}", 1, "are never fetched"},

@@ -1,5 +1,5 @@
 /* The ways to load JSON differ on purpose. This fixes what each accepts, and compares the values of
- * store/util/json/json.h with jansson's, which earlier releases used. */
+ * store/util/json/json.h with those of an independent parser, jansson. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

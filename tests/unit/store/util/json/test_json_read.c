@@ -36,20 +36,31 @@ static void mistakes_are_named_where_they_are(void **state)
     (void)state;
     static const struct {
         const char *text;
-        unsigned line;
+        unsigned line, column;
         const char *says;
     } rows[] = {
-        {"", 1, "end of file"},
-        {"{\n  \"a\": 1,\n}", 3, "trailing comma"},
-        {"{\"a\": 1\n \"b\": 2}", 2, "'}' expected"},
-        {"{'a': 1}", 1, "string or '}' expected"},
-        {"{\"a\": 1} // done", 1, "end of file expected"},
-        {"{\"a\": NaN}", 1, "NaN"},
-        {"{\"a\":\n1, \"b\": 2, \"a\": 3}", 2, "\"a\""},
-        {"{\"a\": [1, 2}", 1, "']' expected"},
-        {"{\"a\": \"caf\xe9\"}", 1, "save it as UTF-8"}, /* saved as Latin 1 */
-        {"\"a text alone\"", 1, "'[' or '{' expected"},
-        {"42", 1, "'[' or '{' expected"},
+        {"", 1, 1, "expected '{' or '[', but found the end of the text"},
+        {"\"a text alone\"", 1, 1, "expected '{' or '[', but found a string"},
+        {" 42", 1, 2, "expected '{' or '[', but found '42'"},
+        {"{\n  \"a\": 1,\n}", 3, 1, "trailing comma"},
+        {"[1, ]", 1, 5, "trailing comma"},
+        {"{\"a\":}", 1, 6, "expected a value, but found '}'"},
+        {"{\"a\": 1\n \"b\": 2}", 2, 2, "expected ',' or '}', but found a string"},
+        {"{\"ä\": [1, 2}", 1, 12, "expected ',' or ']', but found '}'"},
+        {"{'a': 1}", 1, 2, "expected a name in double quotes, but found a single quote"},
+        {"{“a”: 1}", 1, 2, "expected a name in double quotes, but found the character U+201C"},
+        {"{\"a\" = 1}", 1, 6, "expected ':' after the name, but found '='"},
+        {"{\"a\": 1} // done", 1, 10, "expected nothing after the last bracket, but found '/'"},
+        {"{\"a\": NaN}", 1, 7, "expected a value, but found 'NaN'"},
+        {"[1.]", 1, 4, "expected a digit, but found ']'"},
+        {"[\"a", 1, 4, "expected a closing quote, but found the end of the text"},
+        {"[\"a,\n\"b\"]", 1, 5, "a string contains a line break"},
+        {"[\"C:\\data\"]", 1, 5, "invalid escape"},
+        {"[\"a\\ud83c\"]", 1, 4, "half of a surrogate pair"},
+        {"[\"a\\u0000\"]", 1, 4, "null character"},
+        {"{\"a\":\n1, \"b\": 2, \"a\": {\"c\": 3}}", 2, 17, "duplicate name \"a\""},
+        {"{\"\\n\":1,\"\\u000a\":2}", 1, 18, "duplicate name \"\\n\""},
+        {"{\"ä\": \"caf\xe9\"}", 1, 11, "not UTF-8 (byte 0xe9)"}, /* partly saved as Latin 1 */
     };
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         struct fc_json_value *value;
@@ -57,9 +68,9 @@ static void mistakes_are_named_where_they_are(void **state)
         struct fc_span text = fc_span_str(rows[i].text);
         assert_int_equal(fc_json_parse(text, &value, &fault), FC_E_JSON);
         assert_null(value);
-        assert_int_equal(fault.line, rows[i].line);
-        if (!strstr(fault.text, rows[i].says))
-            fail_msg("%s: %s", rows[i].text, fault.text);
+        if (fault.line != rows[i].line || fault.column != rows[i].column ||
+            !strstr(fault.text, rows[i].says))
+            fail_msg("%s: %u:%u: %s", rows[i].text, fault.line, fault.column, fault.text);
         assert_int_equal(fc_json_parse(text, &value, nullptr), FC_E_JSON);
     }
 }

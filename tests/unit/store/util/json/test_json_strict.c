@@ -1,4 +1,4 @@
-/* The parser accepts valid documents by itself, and never one that jansson refuses. */
+/* The strict check accepts what an independent parser, jansson, accepts, and explains the rest. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "store/util/json/inside.h"
+#include "store/util/json/strict.h"
 #include "tests/support/rng.h"
 
 static const char document[] =
@@ -75,7 +76,7 @@ static size_t change(uint64_t *rng, char *text, size_t len)
     return len;
 }
 
-static void jansson_accepts_what_is_regular(void **state)
+static void the_strict_check_agrees_with_jansson(void **state)
 {
     enum { ROUNDS = 200000 };
     char text[sizeof document + 8];
@@ -85,14 +86,21 @@ static void jansson_accepts_what_is_regular(void **state)
     for (unsigned i = 0; i < ROUNDS; i++) {
         memcpy(text, document, sizeof document);
         size_t len = change(&rng, text, sizeof document - 1);
-        if (!is_regular(fc_span(text, len)))
-            continue;
-        json_error_t error;
-        json_t *loaded = json_loadb(text, len, JSON_REJECT_DUPLICATES, &error);
-        if (!loaded && json_error_code(&error) != json_error_numeric_overflow)
-            fail_msg("regular and wrong: %.*s", (int)len, text);
+        struct fc_error ours;
+        const bool accepted = fc_strict_check(fc_span(text, len), &ours) == FC_OK;
+        assert_int_equal(accepted, is_regular(fc_span(text, len)));
+        if (!accepted && (ours.line == 0 || ours.column == 0 || !ours.text[0]))
+            fail_msg("not explained: %.*s", (int)len, text);
+        regular += accepted;
+
+        json_error_t theirs;
+        json_t *loaded = json_loadb(text, len, JSON_REJECT_DUPLICATES, &theirs);
+        /* jansson refuses oversized numbers, and overlooks a NUL after a number or a literal. */
+        const bool is_comparable = loaded ? !memchr(text, 0, len)
+                                          : json_error_code(&theirs) != json_error_numeric_overflow;
+        if (is_comparable && accepted != (loaded != nullptr))
+            fail_msg("%s: %.*s", accepted ? theirs.text : ours.text, (int)len, text);
         json_decref(loaded);
-        regular++;
     }
     assert_in_range(regular, ROUNDS / 10, ROUNDS);
 }
@@ -101,7 +109,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(only_valid_documents_are_regular),
-        cmocka_unit_test(jansson_accepts_what_is_regular),
+        cmocka_unit_test(the_strict_check_agrees_with_jansson),
     };
     return cmocka_run_group_tests(tests, nullptr, nullptr);
 }
