@@ -12,6 +12,8 @@
 #include "node/formats/table/zip_package.h"
 #include "node/http/offers/offers.h"
 #include "store/model/description/attributes.h"
+#include "store/rdf/write/write.h"
+#include "store/util/append.h"
 #include "store/util/crypto.h"
 
 /* A feed of one entry, and a log of what a sheet did to it. */
@@ -281,6 +283,28 @@ static void an_edit_keeps_what_no_column_shows(void **state)
     IMPORTS("ID,Title\nurn:a,New\n", "not_editable:2 failed");
 }
 
+static void hold_imported(const char *members)
+{
+    struct fc_buf text = {};
+    assert_int_equal(fc_rdf_json_head(&text), FC_OK);
+    fc_buf_text(&text, "{\"@id\":\"urn:a\",\"@type\":\"dcat:Dataset\",\"dct:title\":\"Old\",");
+    fc_buf_text(&text, members);
+    fc_buf_text(&text, "}]}\n");
+    hold("urn:a", fc_buf_span(&text));
+    fc_buf_finish(&text);
+}
+
+static void an_imported_invalid_date_does_not_prevent_editing(void **state)
+{
+    (void)state;
+    hold_imported("\"dct:issued\":{\"@value\":\"last spring\",\"@type\":\"xsd:date\"}");
+    read_bytes(fc_span_str("ID,Title\nurn:a,New\n"));
+    HAS("\"dct:title\":\"New\"");
+    HAS("last spring");
+    hold_imported("\"undefined\":\"would be lost\"");
+    IMPORTS("ID,Title\nurn:a,New\n", "not_editable:2 failed");
+}
+
 static uint64_t seed = 1;
 static unsigned draw(unsigned below)
 {
@@ -536,6 +560,7 @@ int main(void)
         cmocka_unit_test_teardown(number_formats_give_currencies_and_units, clear),
         cmocka_unit_test_teardown(keys_survive_sorting_and_edits, clear),
         cmocka_unit_test_teardown(an_edit_keeps_what_no_column_shows, clear),
+        cmocka_unit_test_teardown(an_imported_invalid_date_does_not_prevent_editing, clear),
         cmocka_unit_test_teardown(an_export_imports_unchanged, clear),
         cmocka_unit_test_teardown(a_local_export_imports_unchanged, clear),
         cmocka_unit_test_teardown(a_local_export_of_a_service_imports_unchanged, clear),
