@@ -1,6 +1,6 @@
 /* Any bytes as JSON-LD (the first byte says how it is read): statements or a fault with its reason;
  * where there is no fault nothing odd is told, but within what has no meaning and is read all the
- * same; and it says it twice, the second time straight, without an expanded form between. */
+ * same; and it says it twice, the second time part by part. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -81,7 +81,7 @@ static bool read_all(const struct fc_ld_options *options, struct fc_span text, s
     struct fc_ld *ld;
     const struct fc_ld_items *items;
     struct sum again = {};
-    struct fc_ld_options straight = *options;
+    struct fc_ld_options in_parts = *options;
     bool more = true;
     require(fc_ld_create(options, &ld) == FC_OK);
     enum fc_err err = fc_ld_expand(ld, text, nullptr, &items);
@@ -90,8 +90,8 @@ static bool read_all(const struct fc_ld_options *options, struct fc_span text, s
     require(err == FC_OK ||
             ((err == FC_E_FORMAT || err == FC_E_BOUND) && fc_ld_fault(ld)->text[0]));
     fc_ld_destroy(ld);
-    straight.ctx = &again;
-    require(fc_ld_create(&straight, &ld) == FC_OK);
+    in_parts.ctx = &again;
+    require(fc_ld_create(&in_parts, &ld) == FC_OK);
     for (fc_ld_open(ld, text, nullptr); err == FC_OK && more;)
         require(fc_ld_next(ld, take, &again, &more) == FC_OK);
     if (err == FC_OK)

@@ -223,7 +223,7 @@ static enum fc_err expand_property_value(struct fc_ld_object *object,
 }
 
 static enum fc_err expand_property(struct fc_ld_object *object, const struct fc_json_view *member,
-                                   const struct fc_ld_symbol *symbol)
+                                   const struct fc_ld_symbol *symbol, uint32_t *cache_slot)
 {
     struct fc_ld_result result = {};
     struct fc_ld_property *property;
@@ -236,16 +236,18 @@ static enum fc_err expand_property(struct fc_ld_object *object, const struct fc_
                                         result.items);
     err = fc_ld_ensure_property(object->ld, &object->node.properties, symbol->iri.text,
                                 symbol->iri_hash, at, &property);
-    if (err == FC_OK)
-        fc_ld_append_all(&property->items, result.items);
-    return err;
+    if (err != FC_OK)
+        return err;
+    property->cache_slot = cache_slot;
+    fc_ld_append_all(&property->items, result.items);
+    return FC_OK;
 }
 
 /* In lossless mode, a key that expands to no IRI is a property under its own name. */
 static enum fc_err expand_undefined(struct fc_ld_object *object, const struct fc_json_view *member)
 {
     const struct fc_ld_symbol symbol = {.iri.text = member->name, .iri_hash = member->hash};
-    return expand_property(object, member, &symbol);
+    return expand_property(object, member, &symbol, nullptr);
 }
 
 /* Expands a member in lossless mode, where an undefined "id" or "type" may count as a keyword, and
@@ -259,7 +261,7 @@ static enum fc_err expand_member_losslessly(struct fc_ld_object *object,
     if (symbol->iri.keyword || symbol->guessed_keyword)
         keyword = fc_ld_guess_keyword(object, member, symbol);
     if (!keyword && symbol->is_property)
-        return expand_property(object, member, symbol);
+        return expand_property(object, member, symbol, nullptr);
     if (!keyword)
         return expand_undefined(object, member);
 
@@ -326,7 +328,7 @@ static enum fc_err expand_member(struct fc_ld_object *object, const struct fc_ld
         return expand_keyword(object, place, member, symbol->iri.keyword);
     if (!symbol->is_property)
         return skip_undefined(object, member);
-    return expand_property(object, member, symbol);
+    return expand_property(object, member, symbol, &symbol->cache_slot);
 }
 
 static enum fc_err has_value_key(const struct fc_ld_object *object,
@@ -497,16 +499,15 @@ static enum fc_err expand_simple(struct fc_ld *ld, const struct fc_ld_place *pla
 static enum fc_err expand_object(struct fc_ld *ld, const struct fc_ld_place *place,
                                  const struct fc_json_view *element, struct fc_ld_result *out)
 {
-    /* Lossless mode first tries two special forms of a property's value: the simple objects above,
-     * and a language map such as {"de": "Haus"} that no term declares. */
-    if (ld->lossless && place->under == FC_LD_UNDER_KEY) {
+    if (place->under == FC_LD_UNDER_KEY) {
         struct fc_ld_item *item;
         enum fc_err err = expand_simple(ld, place, element, &item);
         /* Without an item, this is an empty array, ready for the values of a language map. */
         *out = (struct fc_ld_result){.items = {item, item}, .is_array = !item};
         if (item || err != FC_OK)
             return err;
-        if (fc_ld_guess_language_map(ld, place->context, element, false))
+        /* Lossless mode also reads a language map such as {"de": "Haus"} that no term declares. */
+        if (ld->lossless && fc_ld_guess_language_map(ld, place->context, element, false))
             return fc_ld_expand_language_map(ld, place->context, place->term, element, &out->items);
     }
 

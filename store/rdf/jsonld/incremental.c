@@ -143,7 +143,11 @@ static enum fc_err build_context(struct fc_ld *ld, struct fc_ld_context **contex
     struct fc_span text = ld->progress.context;
     struct fc_json_view url = {.at = text.data, .kind = FC_JSON_TEXT};
     const struct fc_json_view *view = &url;
-    enum fc_err err = fc_ld_context_initial(ld, context);
+    enum fc_err err = fc_ld_inline_context_find(ld, text, context);
+    if (err != FC_OK || *context)
+        return err;
+
+    err = fc_ld_context_initial(ld, context);
     if (err != FC_OK || !text.data)
         return err;
     /* A URL needs no parsing, because skip_context accepted it only without escapes. */

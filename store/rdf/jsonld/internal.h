@@ -108,9 +108,10 @@ struct fc_ld {
     struct fc_span text;                 /* of the document */
     struct fc_ld_items items;            /* the result of fc_ld_expand */
     struct fc_ld_progress progress;
-    uint64_t steps_left;  /* the remaining work budget */
-    uint32_t blank_count; /* blank node labels issued */
-    struct fc_buf buf;    /* scratch buffer */
+    struct fc_ld_inline_context *inline_context; /* taken from the thread's cache; may be NULL */
+    uint64_t steps_left;                         /* the remaining work budget */
+    uint32_t blank_count;                        /* blank node labels issued */
+    struct fc_buf buf;                           /* scratch buffer */
     struct fc_ld_fault error;
     unsigned definition_depth; /* nesting of term definitions that depend on one another */
     const struct fc_ld_lossless *lossless; /* NULL except in lossless mode */
@@ -399,6 +400,17 @@ enum fc_err fc_ld_cache_apply_scoped(struct fc_ld *ld, const struct fc_ld_term *
 /* In lossless mode, applies an object's own "@context" to `*context`. */
 enum fc_err fc_ld_cache_apply_embedded(struct fc_ld *ld, const struct fc_json_view *local,
                                        struct fc_ld_context **context);
+
+/* -- inline_context.c -------------------------------------------------------------------------- */
+
+/* Sets `*context` to the initial context with the "@context" `text` applied to it, using the
+ * thread's cache. It is valid until the next call. Sets it to NULL if that context cannot be
+ * cached, and the caller must apply it. */
+enum fc_err fc_ld_inline_context_find(struct fc_ld *ld, struct fc_span text,
+                                      struct fc_ld_context **context);
+
+/* Returns the reader's cached context, if it has one, to the thread. */
+void fc_ld_inline_context_release(struct fc_ld *ld);
 
 /* -- property.c -------------------------------------------------------------------------------- */
 

@@ -160,6 +160,8 @@ struct fc_ld_property {
     struct fc_span iri; /* or a blank node */
     uint32_t hash;      /* fc_json_view_hash of `iri` */
     const uint8_t *at;  /* where it first occurs in the document */
+    /* The `note` of struct fc_ld_part, which all nodes with this key share. May be NULL. */
+    uint32_t *cache_slot;
     struct fc_ld_items items;
 };
 
@@ -244,8 +246,8 @@ struct fc_ld_statement {
 typedef enum fc_err (*fc_ld_statement_fn)(void *ctx, const struct fc_ld_statement *statement);
 
 /* Emits the document's statements (API, 8.1) unfiltered, including those with malformed terms.
- * Returns FC_E_FORMAT with details in fc_ld_fault, FC_E_BOUND, FC_E_NOMEM, or the callback's
- * error. */
+ * The callback's notes stay with the items, so only one consumer may write them. Returns
+ * FC_E_FORMAT with details in fc_ld_fault, FC_E_BOUND, FC_E_NOMEM, or the callback's error. */
 enum fc_err fc_ld_to_rdf(struct fc_ld *ld, const struct fc_ld_items *items,
                          fc_ld_statement_fn callback, void *ctx);
 

@@ -16,7 +16,8 @@ struct emitter {
     struct fc_ld_part graph;
 };
 
-static enum fc_err emit_node(const struct emitter *emitter, struct fc_ld_item *node);
+static enum fc_err emit_node(const struct emitter *emitter, const struct fc_ld_part *subject,
+                             const struct fc_ld_item *node);
 static enum fc_err emit_value(const struct emitter *emitter, const struct fc_ld_part *s,
                               const struct fc_ld_part *p, struct fc_ld_item *item);
 
@@ -76,22 +77,16 @@ static enum fc_err make_blank(struct fc_ld *ld, const uint8_t *at, uint32_t *cac
     return FC_OK;
 }
 
-/* Fills `*out` with the node's IRI or blank node. A node without @id gets a new label. That label
- * is stored in `node->id`, with `has_id` left false, so that later calls give the same one. */
-static enum fc_err part_from_node(struct fc_ld *ld, struct fc_ld_item *node, uint32_t *cache_slot,
-                                  struct fc_ld_part *out)
+/* Fills `*out` with the node's IRI or blank node, and clears `*cache_slot`. A node without @id gets
+ * a new label. */
+static enum fc_err part_from_node(struct fc_ld *ld, const struct fc_ld_item *node,
+                                  uint32_t *cache_slot, struct fc_ld_part *out)
 {
-    enum fc_err err = FC_OK;
     *cache_slot = 0;
-    if (node->has_id)
-        part_from_id(out, node->id, node->at, cache_slot);
-    else if (node->id.data) /* the label from an earlier call */
-        fill_part(out, FC_RDF_BLANK, node->id, node->at, cache_slot);
-    else
-        err = make_blank(ld, node->at, cache_slot, out);
-    if (err == FC_OK && !node->has_id)
-        node->id = out->term.text;
-    return err;
+    if (!node->has_id)
+        return make_blank(ld, node->at, cache_slot, out);
+    part_from_id(out, node->id, node->at, cache_slot);
+    return FC_OK;
 }
 
 /* Emits a list as a chain of blank nodes with rdf:first and rdf:rest, which ends in rdf:nil. */
@@ -211,7 +206,7 @@ static enum fc_err emit_value(const struct emitter *emitter, const struct fc_ld_
         err = emit(emitter, s, p, &object);
     if (err != FC_OK)
         return err;
-    return emit_node(emitter, item);
+    return emit_node(emitter, &object, item);
 }
 
 static enum fc_err emit_values(const struct emitter *emitter, const struct fc_ld_part *s,
@@ -226,9 +221,15 @@ static enum fc_err emit_values(const struct emitter *emitter, const struct fc_ld
 static enum fc_err emit_nodes(const struct emitter *emitter, const struct fc_ld_items *nodes)
 {
     enum fc_err err = FC_OK;
-    for (struct fc_ld_item *item = nodes->first; item && err == FC_OK; item = item->next)
-        if (item->kind == FC_LD_NODE)
-            err = emit_node(emitter, item);
+    for (struct fc_ld_item *item = nodes->first; item && err == FC_OK; item = item->next) {
+        struct fc_ld_part subject;
+        uint32_t cache_slot;
+        if (item->kind != FC_LD_NODE)
+            continue;
+        err = part_from_node(emitter->ld, item, &cache_slot, &subject);
+        if (err == FC_OK)
+            err = emit_node(emitter, &subject, item);
+    }
     return err;
 }
 
@@ -246,7 +247,7 @@ static enum fc_err emit_reverse(const struct emitter *emitter, const struct fc_l
         if (err == FC_OK)
             err = emit(emitter, &referrer, &p, object);
         if (err == FC_OK)
-            err = emit_node(emitter, item);
+            err = emit_node(emitter, &referrer, item);
     }
     return err;
 }
@@ -265,22 +266,20 @@ static enum fc_err emit_types(const struct emitter *emitter, const struct fc_ld_
     return err;
 }
 
-static enum fc_err emit_node(const struct emitter *emitter, struct fc_ld_item *node)
+/* Emits the statements of a node, whose own term is `subject`. */
+static enum fc_err emit_node(const struct emitter *emitter, const struct fc_ld_part *subject,
+                             const struct fc_ld_item *node)
 {
-    struct fc_ld_part subject, predicate;
-    uint32_t cache_slot, predicate_slot;
-    enum fc_err err = part_from_node(emitter->ld, node, &cache_slot, &subject);
-    if (err == FC_OK)
-        err = emit_types(emitter, &subject, node);
+    enum fc_err err = emit_types(emitter, subject, node);
     for (const struct fc_ld_property *property = node->properties.first; property && err == FC_OK;
          property = property->next) {
-        predicate_slot = 0;
-        part_from_id(&predicate, property->iri, property->at, &predicate_slot);
-        err = emit_values(emitter, &subject, &predicate, &property->items);
+        struct fc_ld_part predicate;
+        part_from_id(&predicate, property->iri, property->at, property->cache_slot);
+        err = emit_values(emitter, subject, &predicate, &property->items);
     }
     for (const struct fc_ld_property *property = node->reverse ? node->reverse->first : nullptr;
          property && err == FC_OK; property = property->next)
-        err = emit_reverse(emitter, &subject, property);
+        err = emit_reverse(emitter, subject, property);
     if (err == FC_OK && node->included.first)
         err = emit_nodes(emitter, &node->included);
     if (err != FC_OK || !node->graph.first)
@@ -288,7 +287,7 @@ static enum fc_err emit_node(const struct emitter *emitter, struct fc_ld_item *n
 
     /* The contents of the node's @graph go into the graph that is named after the node. */
     struct emitter inner = *emitter;
-    inner.graph = subject;
+    inner.graph = *subject;
     return emit_nodes(&inner, &node->graph);
 }
 

@@ -214,14 +214,13 @@ static const char *judge(const struct fc_json_value *test, enum fc_err err,
     return same ? nullptr : "says something else";
 }
 
-/* `straight`: without an expanded form between. */
-static enum fc_err say_all(struct fc_ld *ld, struct fc_span text, bool straight,
+static enum fc_err say_all(struct fc_ld *ld, struct fc_span text, bool in_parts,
                            struct writing *writing)
 {
     const struct fc_ld_items *items;
     bool more = true;
     enum fc_err err = FC_OK;
-    if (!straight) {
+    if (!in_parts) {
         err = fc_ld_expand(ld, text, nullptr, &items);
         return err == FC_OK ? fc_ld_to_rdf(ld, items, write_statement, writing) : err;
     }
@@ -230,7 +229,7 @@ static enum fc_err say_all(struct fc_ld *ld, struct fc_span text, bool straight,
     return err;
 }
 
-static bool passes(struct suite *suite, const struct fc_json_value *test, bool straight)
+static bool passes(struct suite *suite, const struct fc_json_value *test, bool in_parts)
 {
     const struct fc_json_value *option = fc_json_get(test, "option");
     const char *input = fc_json_get_text(test, "input"), *context;
@@ -254,7 +253,7 @@ static bool passes(struct suite *suite, const struct fc_json_value *test, bool s
     };
     assert_true(read_file(input, &text));
     assert_int_equal(fc_ld_create(&options, &ld), FC_OK);
-    enum fc_err err = say_all(ld, fc_buf_span(&text), straight, &writing);
+    enum fc_err err = say_all(ld, fc_buf_span(&text), in_parts, &writing);
     (void)fclose(writing.out);
     const char *wrong = judge(test, err, fc_ld_fault(ld), quads, said);
     if (wrong)
@@ -272,7 +271,7 @@ static bool passes_expanded(struct suite *suite, const struct fc_json_value *tes
     return passes(suite, test, false);
 }
 
-static bool passes_straight(struct suite *suite, const struct fc_json_value *test)
+static bool passes_in_parts(struct suite *suite, const struct fc_json_value *test)
 {
     return passes(suite, test, true);
 }
@@ -434,10 +433,10 @@ static void to_rdf(void **state)
     run_all(passes_expanded);
 }
 
-static void straight_to_rdf(void **state)
+static void to_rdf_in_parts(void **state)
 {
     (void)state;
-    run_all(passes_straight);
+    run_all(passes_in_parts);
 }
 
 static void all_syntaxes_are_read_alike(void **state)
@@ -456,7 +455,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(to_rdf),
-        cmocka_unit_test(straight_to_rdf),
+        cmocka_unit_test(to_rdf_in_parts),
         cmocka_unit_test(all_syntaxes_are_read_alike),
         cmocka_unit_test(compacted_they_say_the_same),
     };

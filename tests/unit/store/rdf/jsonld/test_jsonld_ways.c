@@ -126,18 +126,18 @@ static enum fc_err take(void *ctx, const struct fc_ld_statement *statement)
     return FC_OK;
 }
 
-static struct sum read_text(const char *text, bool straight)
+static struct sum read_text(const char *text, bool in_parts)
 {
     const struct fc_ld_options options = {.load = load, .base = fc_span_str(E)};
     const struct fc_ld_items *items;
     struct sum sum = {};
     struct fc_ld *ld;
-    bool more = straight;
+    bool more = in_parts;
     assert_int_equal(fc_ld_create(&options, &ld), FC_OK);
-    enum fc_err err = straight ? FC_OK : fc_ld_expand(ld, fc_span_str(text), nullptr, &items);
-    if (err == FC_OK && !straight)
+    enum fc_err err = in_parts ? FC_OK : fc_ld_expand(ld, fc_span_str(text), nullptr, &items);
+    if (err == FC_OK && !in_parts)
         err = fc_ld_to_rdf(ld, items, take, &sum);
-    if (straight)
+    if (in_parts)
         fc_ld_open(ld, fc_span_str(text), nullptr);
     while (err == FC_OK && more)
         err = fc_ld_next(ld, take, &sum, &more);
