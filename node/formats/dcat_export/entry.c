@@ -94,37 +94,60 @@ static enum fc_err read_whole(struct fc_rdf *rdf, const struct fc_dcat_entry *en
 
 /* -- entries ----------------------------------------------------------------------------------- */
 
-struct foreign {
-    const struct fc_rdf *rdf;
-    fc_rdf_id main;
-};
-
-/* Other catalogues' own frame is not part of this one's. */
-static bool own(void *ctx, const struct fc_rdf_triple *triple)
+static bool is_outside_frame(void *ctx, const struct fc_rdf_triple *triple)
 {
-    struct foreign *foreign = ctx;
-    return triple->s == foreign->main ||
-           (!fc_rdf_has_type(foreign->rdf, triple->s, FC_DCAT "Catalog") &&
-            !fc_rdf_has_type(foreign->rdf, triple->s, FC_DCAT "CatalogRecord"));
+    const bool *is_frame = ctx;
+    return !is_frame[triple->s];
+}
+
+/* Removes other catalogues' own frame, which is not part of this one's. The remaining terms are
+ * numbered in the order of the sorted statements, so that a document's layout matters less to the
+ * export's. */
+static enum fc_err keep_own(struct fc_rdf *rdf, const char *key)
+{
+    const fc_rdf_id type = fc_rdf_find_iri(rdf, FC_RDF_TYPE), main = fc_rdf_find_iri(rdf, key);
+    const fc_rdf_id catalog = fc_rdf_find_iri(rdf, FC_DCAT "Catalog");
+    const fc_rdf_id record = fc_rdf_find_iri(rdf, FC_DCAT "CatalogRecord");
+    size_t count;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    bool *is_frame = calloc(fc_rdf_term_count(rdf), sizeof *is_frame); /* by term */
+    if (!is_frame)
+        return FC_E_NOMEM;
+    for (size_t i = 0; i < count; i++)
+        if (all[i].p == type && (all[i].o == catalog || all[i].o == record) && all[i].s != main)
+            is_frame[all[i].s] = true;
+    fc_rdf_filter(rdf, is_outside_frame, is_frame);
+    free(is_frame);
+    return fc_rdf_renumber(rdf);
+}
+
+static bool has_dcat_class(const struct fc_rdf *rdf, fc_rdf_id id)
+{
+    bool listed;
+    (void)fc_dcat_entry_listed(rdf, id, &listed);
+    return listed || fc_rdf_has_type(rdf, id, FC_DCAT "Resource");
+}
+
+static bool is_imported(const struct fc_dcat_entry *entry)
+{
+    size_t head;
+    return fc_rdf_json_begins(entry->content, &head);
 }
 
 /* Merely declaring DCAT's prefix, as documents in other vocabularies do, is not enough. */
 static bool is_dcat(const struct fc_rdf *rdf, fc_rdf_id id, const struct fc_dcat_entry *entry,
                     const struct fc_document *document)
 {
-    bool listed;
-    size_t head;
-    (void)fc_dcat_entry_listed(rdf, id, &listed);
-    if (listed || fc_rdf_has_type(rdf, id, FC_DCAT "Resource") || fc_dcat_is_agent(rdf, id))
+    if (has_dcat_class(rdf, id) || fc_dcat_is_agent(rdf, id))
         return true;
-    bool imported = fc_rdf_json_begins(entry->content, &head);
     return strcmp(document->format, "dcat") == 0 &&
-           (imported || fc_rdf_object(rdf, id, FC_DCT "title") != FC_RDF_NONE);
+           (is_imported(entry) || fc_rdf_object(rdf, id, FC_DCT "title") != FC_RDF_NONE);
 }
 
-/* The sorted graph of an entry and its parts. It is empty if the entry is not JSON-LD. */
+/* The sorted graph of an entry and its parts. It is empty if the entry is not JSON-LD.
+ * `*skipped_keys`: whether it has keys that no context defines, which only its description reads. */
 static enum fc_err read_graph(struct fc_rdf *rdf, const struct fc_dcat_entry *entry,
-                              const struct fc_contexts *contexts)
+                              const struct fc_contexts *contexts, bool *skipped_keys)
 {
     const struct fc_rdf_from from = {.contexts = contexts};
     struct fc_rdf_diagnostics odds = {0}; /* an invalid value loses only that value */
@@ -136,61 +159,81 @@ static enum fc_err read_graph(struct fc_rdf *rdf, const struct fc_dcat_entry *en
         fc_rdf_sort(rdf);
         err = read_whole(rdf, entry, contexts);
     }
+    *skipped_keys = odds.kept[FC_RDF_DIAGNOSTIC_KEY][0].count > 0;
     fc_rdf_diagnostics_finish(&odds);
     return err == FC_E_FORMAT || err == FC_E_BOUND ? fc_rdf_empty(rdf) : err;
 }
 
-static enum fc_err copy_own(struct fc_rdf *rdf, struct foreign *foreign)
+/* Whether a sorted graph is plainly DCAT, and lacks nothing that the entry's description could
+ * add. */
+static bool is_complete(const struct fc_rdf *rdf, const char *key)
 {
-    const struct fc_rdf *read = foreign->rdf;
-    size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(read, &count);
-    enum fc_err err = FC_OK;
-    for (size_t i = 0; i < count && err == FC_OK; i++) {
-        struct fc_rdf_term s = fc_rdf_term(read, all[i].s), p = fc_rdf_term(read, all[i].p);
-        struct fc_rdf_term o = fc_rdf_term(read, all[i].o);
-        if (own(foreign, &all[i]))
-            err = fc_rdf_add(rdf, &s, &p, &o);
-    }
-    return err;
+    const fc_rdf_id main = fc_rdf_find_iri(rdf, key);
+    if (main == FC_RDF_NONE || !has_dcat_class(rdf, main) || fc_dcat_is_agent(rdf, main) ||
+        fc_rdf_object(rdf, main, FC_DCT "title") == FC_RDF_NONE ||
+        fc_rdf_object(rdf, main, FC_DCT "description") == FC_RDF_NONE)
+        return false;
+    for (fc_rdf_id id = 0; id < fc_rdf_term_count(rdf); id++)
+        if (fc_rdf_kind(rdf, id) == FC_RDF_IRI &&
+            fc_dcat_is_credential_property(fc_rdf_term(rdf, id).text))
+            return false;
+    return true;
 }
 
-static enum fc_err add_document(struct fc_rdf *rdf, const struct fc_dcat_entry *entry,
+/* Turns the graph into the entry's export, with the help of its description. `has_graph`: whether
+ * read_graph has been called. */
+static enum fc_err add_document(struct fc_rdf *rdf, bool has_graph,
+                                const struct fc_dcat_entry *entry,
                                 const struct fc_contexts *contexts, const char *key,
                                 const struct fc_document *document)
 {
-    struct fc_rdf *read = NULL;
+    const bool is_credential = document->statements.credential_count > 0;
     size_t count = 0;
-    if (document->statements.credential_count > 0)
-        return fc_dcat_map(rdf, key, &document->about);
-    enum fc_err err = fc_rdf_create(&read);
-    if (err == FC_OK)
-        err = read_graph(read, entry, contexts);
-    struct foreign foreign = {read, err == FC_OK ? fc_rdf_find_iri(read, key) : FC_RDF_NONE};
-    if (foreign.main != FC_RDF_NONE)
-        fc_rdf_of(read, foreign.main, &count);
-    if (count > 0 && is_dcat(read, foreign.main, entry, document)) {
-        err = copy_own(rdf, &foreign);
-        if (err == FC_OK)
-            err = fc_dcat_map_missing(rdf, key, &document->about, read);
-    } else if (err == FC_OK) {
-        err = fc_dcat_map(rdf, key, &document->about);
+    bool skipped_keys;
+    enum fc_err err =
+        has_graph || is_credential ? FC_OK : read_graph(rdf, entry, contexts, &skipped_keys);
+    if (err != FC_OK)
+        return err;
+    const fc_rdf_id main = is_credential ? FC_RDF_NONE : fc_rdf_find_iri(rdf, key);
+    if (main != FC_RDF_NONE)
+        fc_rdf_of(rdf, main, &count);
+    if (count > 0 && is_dcat(rdf, main, entry, document)) {
+        const struct fc_dcat_missing missing = fc_dcat_find_missing(rdf, main);
+        err = keep_own(rdf, key);
+        return err == FC_OK ? fc_dcat_map_missing(rdf, key, &document->about, missing) : err;
     }
-    fc_rdf_destroy(read);
-    return err == FC_E_FORMAT || err == FC_E_BOUND ? FC_OK : err;
+    err = fc_rdf_term_count(rdf) > 0 ? fc_rdf_empty(rdf) : FC_OK;
+    return err == FC_OK ? fc_dcat_map(rdf, key, &document->about) : err;
+}
+
+/* The graph and the description cost about the same, and many entries need only one of them: a
+ * credential its description, and an imported dataset its graph. So the likelier is read first. */
+static enum fc_err describe(struct fc_rdf *rdf, const struct fc_dcat_entry *entry,
+                            const struct fc_contexts *contexts, const char *key)
+{
+    struct fc_document document = {0};
+    const bool graph_first = is_imported(entry);
+    bool skipped_keys = false;
+    enum fc_err err = graph_first ? read_graph(rdf, entry, contexts, &skipped_keys) : FC_OK;
+    if (err != FC_OK)
+        return err;
+    if (graph_first && !skipped_keys && is_complete(rdf, key))
+        return keep_own(rdf, key);
+
+    err = fc_document_read(entry->content, &document, NULL);
+    if (err == FC_OK)
+        err = add_document(rdf, graph_first, entry, contexts, key, &document);
+    else if (err != FC_E_NOMEM && (err = fc_rdf_empty(rdf)) == FC_OK)
+        err = fc_dcat_say_iri(rdf, key, FC_RDF_TYPE, FC_DCAT "Resource");
+    fc_document_finish(&document);
+    return err;
 }
 
 enum fc_err fc_dcat_entry_describe(struct fc_rdf *rdf, const struct fc_dcat_entry *entry,
                                    const struct fc_contexts *contexts)
 {
-    struct fc_document document = {0};
     char *key = (char *)fc_span_dup(entry->key);
-    enum fc_err err = key ? fc_document_read(entry->content, &document, NULL) : FC_E_NOMEM;
-    if (err == FC_OK)
-        err = add_document(rdf, entry, contexts, key, &document);
-    else if (err != FC_E_NOMEM)
-        err = fc_dcat_say_iri(rdf, key, FC_RDF_TYPE, FC_DCAT "Resource");
-    fc_document_finish(&document);
+    enum fc_err err = key ? describe(rdf, entry, contexts, key) : FC_E_NOMEM;
     free(key);
     return err;
 }

@@ -7,8 +7,8 @@
 
 enum { FC_DCAT_WHOLE_BYTES_MAX = 128 * 1024 * 1024 }; /* of an entry with all its parts */
 
-/* Adds the entry's own statements if it is DCAT, else those that its description maps to.
- * `contexts`: NULL: those in the program. The graph is not sorted.
+/* Fills an empty graph with the entry's own statements if it is DCAT, else with those that its
+ * description maps to. `contexts`: NULL: those in the program. The graph is not sorted.
  * FC_E_NOMEM. */
 enum fc_err fc_dcat_entry_describe(struct fc_rdf *rdf,
                                    const struct fc_dcat_entry *entry,

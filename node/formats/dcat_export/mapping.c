@@ -429,18 +429,30 @@ enum fc_err fc_dcat_map(struct fc_rdf *rdf, const char *key, const struct fc_des
     return map.err;
 }
 
+static const char *name_property(bool is_agent)
+{
+    return is_agent ? FC_FOAF "name" : FC_DCT "title";
+}
+
+struct fc_dcat_missing fc_dcat_find_missing(const struct fc_rdf *own, fc_rdf_id entry)
+{
+    const bool is_agent = fc_dcat_is_agent(own, entry);
+    return (struct fc_dcat_missing){
+        .is_agent = is_agent,
+        .name = fc_rdf_object(own, entry, name_property(is_agent)) == FC_RDF_NONE,
+        .description = fc_rdf_object(own, entry, FC_DCT "description") == FC_RDF_NONE,
+    };
+}
+
 enum fc_err fc_dcat_map_missing(struct fc_rdf *rdf, const char *key,
-                                const struct fc_description *about, const struct fc_rdf *own)
+                                const struct fc_description *about, struct fc_dcat_missing missing)
 {
     struct mapping map = {.rdf = rdf, .key = key, .about = about};
-    fc_rdf_id entry = fc_rdf_find_iri(own, key);
-    bool is_agent = fc_dcat_is_agent(own, entry);
-    const char *name = is_agent ? FC_FOAF "name" : FC_DCT "title";
-    if (is_agent && about->titles.count > 0)
+    if (missing.is_agent && about->titles.count > 0)
         add_reference(&map, key, FC_RDF_TYPE, FC_FOAF "Agent");
-    if (fc_rdf_object(own, entry, name) == FC_RDF_NONE)
-        add_texts(&map, key, name, about->titles, about->language);
-    if (fc_rdf_object(own, entry, FC_DCT "description") == FC_RDF_NONE)
+    if (missing.name)
+        add_texts(&map, key, name_property(missing.is_agent), about->titles, about->language);
+    if (missing.description)
         add_texts(&map, key, FC_DCT "description", about->descriptions, about->language);
     return map.err;
 }

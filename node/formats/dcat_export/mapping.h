@@ -11,10 +11,19 @@
  * express. Fails only with FC_E_NOMEM. */
 enum fc_err fc_dcat_map(struct fc_rdf *rdf, const char *key, const struct fc_description *about);
 
-/* Completes an entry that is already DCAT. `own` is the sorted graph of the entry's own statements.
- * It lacks the title (for an agent, the name) or the dct:description if no JSON-LD context defines
- * that property. This takes the missing texts from `about`, and adds them to `rdf`. */
+/* What an entry that is already DCAT does not state, as happens if no JSON-LD context defines the
+ * property. */
+struct fc_dcat_missing {
+    bool is_agent;
+    bool name; /* an agent's foaf:name, or any other entry's dct:title */
+    bool description;
+};
+
+/* `own` is the sorted graph of the entry's own statements. */
+struct fc_dcat_missing fc_dcat_find_missing(const struct fc_rdf *own, fc_rdf_id entry);
+
+/* Takes the missing texts from `about`, and adds them to `rdf`. */
 enum fc_err fc_dcat_map_missing(struct fc_rdf *rdf, const char *key,
-                                const struct fc_description *about, const struct fc_rdf *own);
+                                const struct fc_description *about, struct fc_dcat_missing missing);
 
 #endif

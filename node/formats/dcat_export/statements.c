@@ -52,5 +52,11 @@ bool fc_dcat_is_agent(const struct fc_rdf *rdf, fc_rdf_id id)
 
 bool fc_dcat_is_credential_property(struct fc_span name)
 {
-    return fc_span_ends(name, "credentialSubject") || fc_span_ends(name, "verifiableCredential");
+    static const char *const suffixes[] = {"credentialSubject", "verifiableCredential"};
+    for (size_t i = 0; i < sizeof suffixes / sizeof suffixes[0]; i++) {
+        size_t len = strlen(suffixes[i]);
+        if (name.len >= len && memcmp(name.data + name.len - len, suffixes[i], len) == 0)
+            return true;
+    }
+    return false;
 }

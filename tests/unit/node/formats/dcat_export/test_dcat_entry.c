@@ -1,4 +1,4 @@
-/* What credentials say, told in DCAT: the fields that harvesters look for. */
+/* Entries as DCAT: the fields of credentials that harvesters look for, and imported datasets. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -10,6 +10,8 @@
 
 #include "node/formats/dcat_export/entry.h"
 #include "store/rdf/graph/names.h"
+#include "store/rdf/write/write.h"
+#include "store/util/append.h"
 
 /* A credential of one subject. */
 #define VC(type, members)                                                                          \
@@ -76,10 +78,76 @@ static void fields_become_statements(void **state)
     }
 }
 
+/* Exports nodes under the context of an import, after `indent`. */
+static struct fc_rdf *describe_nodes(const char *indent, const char *nodes)
+{
+    struct fc_buf document = {};
+    struct fc_rdf *rdf;
+    fc_buf_text(&document, indent);
+    assert_int_equal(fc_rdf_json_head(&document), FC_OK);
+    fc_buf_text(&document, nodes);
+    fc_buf_text(&document, "]}\n");
+    const struct fc_dcat_entry entry = {.key = fc_span_str("https://x.example/1"),
+                                        .content = fc_buf_span(&document)};
+    assert_int_equal(fc_rdf_create(&rdf), FC_OK);
+    assert_int_equal(fc_dcat_entry_describe(rdf, &entry, nullptr), FC_OK);
+    fc_rdf_sort(rdf);
+    fc_buf_finish(&document);
+    return rdf;
+}
+
+#define NODE(type, members) "{\"@id\":\"https://x.example/1\",\"@type\":\"" type "\"," members "}"
+#define TEXTS               "\"dct:title\":\"Maps\",\"dct:description\":\"Of roads\""
+#define SUBJECT             "{\"@id\":\"https://x.example/2\",\"dct:title\":\"Other\"}"
+
+/* With a space in front, a document is not taken for an import's, and is always described. */
+static void an_imported_entry_is_exported_like_any_other(void **state)
+{
+    (void)state;
+    static const char *const rows[] = {
+        NODE("dcat:Dataset", TEXTS ",\"dcat:keyword\":[\"b\",\"a\"]"),
+        NODE("dcat:Dataset", "\"dct:title\":\"Maps\",\"schema:description\":\"Of roads\""),
+        NODE("dcat:Dataset", "\"schema:name\":\"Maps\",\"dct:description\":\"Of roads\""),
+        NODE("foaf:Organization", TEXTS),
+        NODE("dcat:Dataset", TEXTS ",\"urn:x#credentialSubject\":" SUBJECT),
+        NODE("dcat:Dataset", TEXTS ",\"credentialSubject\":" SUBJECT),
+        NODE("dcat:Dataset", TEXTS ",\"dct:title\":\"twice\""),
+        SUBJECT,
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        struct fc_rdf *imported = describe_nodes("", rows[i]),
+                      *other = describe_nodes(" ", rows[i]);
+        const struct fc_hash found = fc_rdf_fingerprint(imported),
+                             wanted = fc_rdf_fingerprint(other);
+        if (!fc_hash_eq(&found, &wanted))
+            fail_msg("%s", rows[i]);
+        fc_rdf_destroy(imported);
+        fc_rdf_destroy(other);
+    }
+}
+
+static void another_catalogues_frame_is_left_out(void **state)
+{
+    (void)state;
+    static const char nodes[] =
+        NODE("dcat:Catalog",
+             TEXTS) "," SUBJECT
+                    ",{\"@id\":\"urn:catalog\",\"@type\":\"dcat:Catalog\",\"dct:title\":\"Portal\"}"
+                    ",{\"@id\":\"urn:record\",\"@type\":\"dcat:CatalogRecord\"}";
+    struct fc_rdf *rdf = describe_nodes("", nodes);
+    assert_string_equal(at(rdf, FC_DCT "title", nullptr), "Maps");
+    assert_int_not_equal(fc_rdf_find_iri(rdf, "https://x.example/2"), FC_RDF_NONE);
+    assert_int_equal(fc_rdf_find_iri(rdf, "urn:catalog"), FC_RDF_NONE);
+    assert_int_equal(fc_rdf_find_iri(rdf, "urn:record"), FC_RDF_NONE);
+    fc_rdf_destroy(rdf);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(fields_become_statements),
+        cmocka_unit_test(an_imported_entry_is_exported_like_any_other),
+        cmocka_unit_test(another_catalogues_frame_is_left_out),
     };
     return cmocka_run_group_tests(tests, nullptr, nullptr);
 }
