@@ -7,24 +7,6 @@
 #include "store/util/json/syntax_error.h"
 #include "store/util/pack.h"
 
-void fc_json_view_place(struct fc_span text, const uint8_t *at, unsigned *line, unsigned *column)
-{
-    const uint8_t *line_start = text.data;
-    *line = *column = 0;
-    if ((uintptr_t)at < (uintptr_t)text.data || (uintptr_t)at > (uintptr_t)text.data + text.len)
-        return;
-    *line = 1;
-    for (const uint8_t *c = text.data; c < at; c++)
-        if (*c == '\n') {
-            ++*line;
-            line_start = c + 1;
-        }
-    *column = 1;
-    for (const uint8_t *c = line_start; c < at; c++)
-        if ((*c & 0xc0) != 0x80) /* not a UTF-8 continuation byte */
-            ++*column;
-}
-
 /* With `known_utf8`, the encoding is not checked again. With `must_end`, nothing may follow the
  * value. */
 static enum fc_err read_root(struct fc_arena *arena, struct fc_span text, bool known_utf8,
