@@ -1,50 +1,15 @@
 /* The cache of the inline context of a node list (incremental.c). The entries of a catalogue start
  * with the same table of prefixes, and each entry gets a reader of its own. So every thread keeps
- * the context that it compiled last, for its next reader.
+ * the context that it compiled last, for its next reader (thread_context.c).
  *
  * A context is kept only if it depends on nothing but its text. To find that out, it is compiled by
  * a reader whose callbacks all fail. Documents never change the compiled context, because they work
  * in a child of it. */
-#include <pthread.h>
 #include <stdlib.h>
 
 #include "store/rdf/jsonld/reader.h"
 
 enum { CACHED_TEXT_BYTES_MAX = 16 * 1024 };
-
-struct fc_ld_inline_context {
-    struct fc_ld *compiler;        /* owns the memory of `context` */
-    struct fc_ld_context *context; /* NULL if it depends on more than its text */
-    uint64_t steps;                /* that compiling it took */
-    size_t len;
-    uint8_t text[];
-};
-
-static pthread_once_t once = PTHREAD_ONCE_INIT;
-static pthread_key_t key; /* the thread's context; NULL while a reader has it */
-static bool has_key;
-
-static void destroy(void *pointer)
-{
-    struct fc_ld_inline_context *cached = pointer;
-    if (cached)
-        fc_ld_destroy(cached->compiler);
-    free(cached);
-}
-
-static void create_key(void)
-{
-    has_key = pthread_key_create(&key, destroy) == 0;
-}
-
-/* Makes `cached`, which may be NULL, the thread's context. Returns the one that the caller now
- * owns, which is normally the previous one. */
-static struct fc_ld_inline_context *exchange(struct fc_ld_inline_context *cached)
-{
-    (void)pthread_once(&once, create_key);
-    struct fc_ld_inline_context *previous = has_key ? pthread_getspecific(key) : nullptr;
-    return has_key && pthread_setspecific(key, cached) == 0 ? previous : cached;
-}
 
 static enum fc_err refuse_load(void *, struct fc_span, struct fc_buf *)
 {
@@ -62,32 +27,45 @@ static enum fc_err refuse_reference(void *, struct fc_span, struct fc_span, cons
     return FC_E_DENIED;
 }
 
+/* Sets `cached->context` and `cached->steps`, unless the context cannot be cached. */
+static void apply_text(struct fc_ld *compiler, struct fc_ld_inline_context *cached)
+{
+    const struct fc_span text = fc_span(cached->text, cached->len), no_base = fc_span("", 0);
+    const struct fc_json_view *local;
+    struct fc_ld_context *context;
+    fc_ld_begin_document(compiler, text);
+    const uint64_t budget = compiler->steps_left;
+    if (fc_ld_parse_json(compiler, text, nullptr, &local) != FC_OK ||
+        fc_ld_context_apply(compiler, compiler->empty_context, local, no_base, 0, &context) !=
+            FC_OK)
+        return;
+    /* Documents would write to `previous`. A scoped context is compiled only where it is used, and
+     * its warnings need positions in the document. */
+    if (context->previous || context->has_scoped_terms)
+        return;
+
+    context->outer = nullptr; /* the empty context, which goes with the compiler */
+    cached->context = context;
+    cached->steps = budget - compiler->steps_left;
+    cached->arena = compiler->arena;
+    compiler->arena = (struct fc_arena){};
+}
+
 /* Returns NULL if memory runs out. */
 static struct fc_ld_inline_context *compile(struct fc_span text)
 {
     static const struct fc_ld_options options = {
         .load = refuse_load, .odd = refuse_warning, .resolve = refuse_reference};
+    struct fc_ld *compiler;
     struct fc_ld_inline_context *cached = calloc(1, sizeof *cached + text.len);
-    if (!cached || fc_ld_create(&options, &cached->compiler) != FC_OK) {
+    if (!cached || fc_ld_create(&options, &compiler) != FC_OK) {
         free(cached);
         return nullptr;
     }
     cached->len = text.len;
-    text.data = memcpy(cached->text, text.data, text.len);
-
-    struct fc_ld *ld = cached->compiler;
-    const struct fc_json_view *local;
-    struct fc_ld_context *context;
-    fc_ld_begin_document(ld, text);
-    const uint64_t budget = ld->steps_left;
-    if (fc_ld_parse_json(ld, text, nullptr, &local) != FC_OK ||
-        fc_ld_context_apply(ld, ld->empty_context, local, fc_span("", 0), 0, &context) != FC_OK)
-        return cached;
-    cached->steps = budget - ld->steps_left;
-    /* Documents would write to `previous`. A scoped context is compiled only where it is used, and
-     * its warnings need positions in the document. */
-    if (!context->previous && !context->has_scoped_terms)
-        cached->context = context;
+    memcpy(cached->text, text.data, text.len);
+    apply_text(compiler, cached);
+    fc_ld_destroy(compiler);
     return cached;
 }
 
@@ -107,9 +85,9 @@ enum fc_err fc_ld_inline_context_find(struct fc_ld *ld, struct fc_span text,
         return FC_OK;
 
     struct fc_ld_inline_context *cached =
-        ld->inline_context ? ld->inline_context : exchange(nullptr);
+        ld->inline_context ? ld->inline_context : fc_ld_thread_context_take();
     if (!cached || !fc_span_eq(fc_span(cached->text, cached->len), text)) {
-        destroy(cached);
+        fc_ld_inline_context_destroy(cached);
         cached = compile(text);
     }
     ld->inline_context = cached;
@@ -124,10 +102,4 @@ enum fc_err fc_ld_inline_context_find(struct fc_ld *ld, struct fc_span text,
     (*context)->ready = true;
     /* Whether a document stays within its budget must not depend on the documents before it. */
     return fc_ld_spend(ld, cached->steps);
-}
-
-void fc_ld_inline_context_release(struct fc_ld *ld)
-{
-    if (ld->inline_context)
-        destroy(exchange(ld->inline_context));
 }

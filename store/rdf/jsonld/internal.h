@@ -74,9 +74,28 @@ bool fc_ld_is_blank(struct fc_span text);
 /* Returns the length of a compact IRI's prefix, up to the first colon, or 0 if it has none. */
 size_t fc_ld_prefix_len(struct fc_span text);
 
-/* -- reader.c ---------------------------------------------------------------------------------- */
+/* -- thread_context.c -------------------------------------------------------------------------- */
 
 struct fc_ld_context;
+
+/* An inline "@context", compiled by inline_context.c. */
+struct fc_ld_inline_context {
+    struct fc_arena arena;         /* holds `context` */
+    struct fc_ld_context *context; /* NULL if it cannot be cached */
+    uint64_t steps;                /* that compiling it took */
+    size_t len;
+    uint8_t text[]; /* its JSON */
+};
+
+void fc_ld_inline_context_destroy(struct fc_ld_inline_context *cached); /* NULL is fine */
+
+/* Takes ownership of the thread's context. Returns NULL if there is none. */
+struct fc_ld_inline_context *fc_ld_thread_context_take(void);
+
+/* Gives a context to the thread, in place of any other. NULL has no effect. */
+void fc_ld_thread_context_put(struct fc_ld_inline_context *cached);
+
+/* -- reader.c ---------------------------------------------------------------------------------- */
 
 /* A loaded remote context document. */
 struct fc_ld_document {
@@ -408,9 +427,6 @@ enum fc_err fc_ld_cache_apply_embedded(struct fc_ld *ld, const struct fc_json_vi
  * cached, and the caller must apply it. */
 enum fc_err fc_ld_inline_context_find(struct fc_ld *ld, struct fc_span text,
                                       struct fc_ld_context **context);
-
-/* Returns the reader's cached context, if it has one, to the thread. */
-void fc_ld_inline_context_release(struct fc_ld *ld);
 
 /* -- property.c -------------------------------------------------------------------------------- */
 

@@ -36,7 +36,7 @@ void fc_ld_destroy(struct fc_ld *ld)
 {
     if (!ld)
         return;
-    fc_ld_inline_context_release(ld);
+    fc_ld_thread_context_put(ld->inline_context);
     fc_arena_finish(&ld->shared);
     fc_arena_finish(&ld->arena);
     fc_buf_finish(&ld->buf);
