@@ -1,3 +1,4 @@
+/// <reference path="data.js" />
 "use strict";
 
 /* global Report */
