@@ -4,11 +4,10 @@
 import { deepEqual, equal, ok } from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { copyFileSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 import ts from "typescript";
 
 const [url, token, folder] = process.argv.slice(2);
-const here = fileURLToPath(new URL(".", import.meta.url));
+const here = import.meta.dirname;
 
 /**
  * Runs a program in the client's folder.
@@ -30,17 +29,17 @@ function evasions(node) {
 }
 
 mkdirSync(folder);
-symlinkSync(`${here}node_modules`, `${folder}/node_modules`);
+symlinkSync(`${here}/node_modules`, `${folder}/node_modules`);
 run("node_modules/.bin/openapi-typescript", `${url}/v1/openapi.json`, "-o", "fedcat.d.ts");
 const useless = readFileSync(`${folder}/fedcat.d.ts`, "utf8").split("\n").filter((line) =>
   /Record<string, never>|"[\w*]+\/[^"]+": never/.test(line) && !/^export type (webhooks|\$defs) /.test(line));
 deepEqual(useless, [], 'no value has these types: give objects "properties" or "additionalProperties"');
 
-const page = readFileSync(`${here}../../../docs/use/api.md`, "utf8");
+const page = readFileSync(`${here}/../../../docs/use/api.md`, "utf8");
 const example = page.match(/^ {4}import createClient.*\n(?: {4}.*\n|\n)+/m)?.[0];
 ok(example, "docs/use/api.md has no example in TypeScript");
 writeFileSync(`${folder}/example.mts`, example.replace("http://127.0.0.1:7480", url).replace("TOKEN", token));
-copyFileSync(`${here}generated.mts`, `${folder}/generated.mts`);
+copyFileSync(`${here}/generated.mts`, `${folder}/generated.mts`);
 writeFileSync(`${folder}/package.json`, '{"type": "module"}');
 
 const files = [`${folder}/example.mts`, `${folder}/generated.mts`];
