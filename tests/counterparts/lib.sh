@@ -23,7 +23,7 @@ install_once() {
     mkdir -p "$INSTALLED"
     if "$@" >"$log" 2>&1; then
         cp "$pins" "$INSTALLED/.pins"
-    elif grep -Eq "$unreachable" "$log"; then
+    elif grep -E "$unreachable" "$log" | grep -qv '^\[WARNING\]'; then # Maven warns of other hosts
         echo "SKIP: $registry is out of reach; see $log" >&2
         exit 77
     else
@@ -34,7 +34,7 @@ install_once() {
 }
 
 make_venv() {
-    /usr/bin/python3 -m venv "$INSTALLED" &&
+    python3 -m venv "$INSTALLED" &&
         "$INSTALLED/bin/pip" install --no-deps --retries 1 --requirement "$HERE/requirements.txt"
 }
 
@@ -47,7 +47,7 @@ install_python() {
 install_maven() {
     install_once "$HERE/pom.xml" "Maven Central" mvn --batch-mode --file "$HERE/pom.xml" \
         -Dmaven.repo.local="${INSTALLED%/*}/.maven" -DoutputDirectory="$INSTALLED/lib" \
-        -Dmdep.prependGroupId org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies
+        -Dmdep.prependGroupId org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies
 }
 
 # isolate ARGUMENT...: starts the test again in a network namespace that has only loopback, so that

@@ -5,7 +5,8 @@ followed as the extension's harvester does."""
 
 import json
 import sys
-from typing import Any, Iterator
+from collections.abc import Iterator
+from typing import Any
 
 import requests
 from ckanext.dcat.processors import RDFParser

@@ -29,7 +29,7 @@
     <dependency>
       <groupId>com.squareup.okhttp3</groupId>
       <artifactId>okhttp-jvm</artifactId>
-      <version>5.3.0</version>
+      <version>5.5.1</version>
     </dependency>
   </dependencies>
 </project>
