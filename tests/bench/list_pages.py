@@ -100,7 +100,7 @@ def greatest(low, high, holds):
 
 def stamp(seconds):
     """Unix seconds in ISO 8601."""
-    moment = datetime.datetime.fromtimestamp(seconds, datetime.timezone.utc)
+    moment = datetime.datetime.fromtimestamp(seconds, datetime.UTC)
     return moment.strftime("%Y-%m-%dT%H:%M:%SZ")
 
 

@@ -33,7 +33,7 @@ def digest(document):
 
 
 def moment(days=0, seconds=0):
-    at = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(days, seconds)
+    at = datetime.datetime.now(datetime.UTC) + datetime.timedelta(days, seconds)
     return at.strftime("%Y-%m-%dT%H:%M:%SZ")
 
 

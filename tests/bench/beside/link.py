@@ -6,7 +6,6 @@ from end to end, so its windows and buffers matter as on a real link.
 """
 
 import collections
-import ctypes
 import fcntl
 import os
 import select
@@ -15,7 +14,6 @@ import subprocess
 import threading
 import time
 
-CLONE_NEWNET = 0x40000000
 TUNSETIFF, IFF_TUN, IFF_NO_PI = 0x400454CA, 0x0001, 0x1000
 DEVICE = "slow0"
 SOURCE, REPLICA = 0, 1
@@ -23,23 +21,17 @@ ADDRESSES = ("10.77.0.1", "10.77.0.2")
 TICK_S = 0.001  # the relay's resolution
 
 
-def enter(namespace_fd):
-    """Moves the calling thread into a network namespace."""
-    if ctypes.CDLL(None, use_errno=True).setns(namespace_fd, CLONE_NEWNET) != 0:
-        raise OSError(ctypes.get_errno(), "cannot enter a network namespace")
-
-
 def open_tun(namespace):
     """Creates the device in a namespace and returns its descriptor."""
     with open("/proc/thread-self/ns/net", "rb") as home, \
             open(f"/run/netns/{namespace}", "rb") as there:
-        enter(there.fileno())
+        os.setns(there, os.CLONE_NEWNET)
         try:
             tun = os.open("/dev/net/tun", os.O_RDWR | os.O_NONBLOCK)
             request = struct.pack("16sH22x", DEVICE.encode(), IFF_TUN | IFF_NO_PI)
             fcntl.ioctl(tun, TUNSETIFF, request)
         finally:
-            enter(home.fileno())
+            os.setns(home, os.CLONE_NEWNET)
     return tun
 
 
