@@ -3,7 +3,6 @@
 import json
 
 from cloud import HOUSE, LIST, SCHEME, Cloud, issuers_at, labels
-from federation import Skip
 from governance import decide, governing
 from model import MEMBERS, PUBLIC
 from writer import Writer, options
@@ -11,8 +10,6 @@ from writes import live_offers
 
 
 def pick_writer(federation, step, among=None):
-    if not federation.program.knows("rules", "issuer"):
-        raise Skip
     return Writer.pick(federation, step, may_be_replaced=False, among=among)
 
 
@@ -81,8 +78,7 @@ def revoke_label(federation, step):
 
 def delete_status_list(federation, step):
     outcomes = {pick_writer(federation, step, {it.name}).run("delete", LIST).outcome
-                for it in federation.providers()
-                if not it.signer.paused and it.signer.is_at_least(0, 5)}
+                for it in federation.providers() if not it.signer.paused}
     return "done" if "done" in outcomes else "refused"
 
 
@@ -101,9 +97,7 @@ def import_register(federation, step):
 
 
 def change_issuers(federation, step):
-    if not federation.program.knows("rules", "issuer") or not governing(
-            federation, step).is_at_least(0, 5):
-        raise Skip
+    governing(federation, step)
     key = federation.site.write("house.jwk", json.dumps(HOUSE.jwk))
     house = (HOUSE.did, "--name", "House", "--scheme", "gaia-x", "--keys", key)
     keeper = (federation.participants[federation.north.operator].id, "--scheme", SCHEME)

@@ -128,9 +128,8 @@ def sign_as_retired_governor(federation, step):
     model = federation.model
     keys, records, _ = step.pick(it for it in federation.retired_governors
                                  if it[2] < model.settled_at)
-    # A restored node may not know of the rotation, and releases before 0.5 suspend no rule.
-    if any(node.restored_at >= model.settled_at
-           or (federation.rivals and not node.is_at_least(0, 5)) for node in federation.nodes):
+    # A restored node may not know of the rotation.
+    if any(node.restored_at >= model.settled_at for node in federation.nodes):
         raise Skip
     node = step.pick(federation.usable())
     participant, entry, _ = settled_offer(federation, step, node)

@@ -13,7 +13,7 @@ from federation import MARKER, key_hash
 from interfaces import FEEDS, INTERFACES, LIST, SEARCH, Refused
 from machines import Violation
 from model import NO, YES
-from oversight import check_marks, check_unsigned_text, tested
+from oversight import check_marks, check_unsigned_text
 from services import check_sizes
 
 # A node retries a lost peer at least once a minute, and compares records every two. A task
@@ -61,8 +61,6 @@ def check_list(federation, node, interface, reader):
         raise Violation(kind, f"{where} shows {marker} for {key}; the model has "
                         f"{model.feeds[model.births[marker][1]].offers().get(key)}")
     for (provider, key), allowed in expected.items():
-        if interface.needs_policy and "/large/" in key and "connector-parts" in federation.without:
-            continue
         if interface.complete and None not in allowed and not allowed & seen:
             raise Violation(kind, f"{where} lacks {key}; the model has "
                             f"{model.feeds[provider].offers()[key]}")
@@ -128,7 +126,7 @@ def check_assembled(node):
 def check_spelling(federation, node, marker):
     """A search for a misspelt marker must not suggest it."""
     typo = marker[:-1] + "z"
-    if not node.is_under_test() or "spelling" in federation.without:
+    if not node.is_under_test():
         return
     eventually(ANSWER_SECONDS, check_assembled, node)
     for path in (f"/v1/search?q={typo}", f"/v1/search?q={marker[:-2]}*", f"/?q={typo}"):
@@ -203,7 +201,7 @@ def check_convergence(federation):
         for what in (it for it in wanted if found[it] != wanted[it]):
             raise Violation(f"5 no agreement on {what}", f"{node} has {found[what]}, "
                             f"and the model {wanted[what]}")
-        if listed & federation.intruders and node.is_at_least(0, 5):
+        if listed & federation.intruders:
             raise Violation("4 replaced key added a node", f"{node} lists it")
     if len(set(digests.values())) > 1:
         raise Violation("5 no convergence", "\n".join(
@@ -241,11 +239,10 @@ def check_answers(federation, thoroughly):
         for reader in filter(None, readers_at(federation, node)):
             if federation.feed(reader).expired_at and node.is_under_test():  # it has no tokens
                 seen |= check_list(federation, node, LIST, reader)
-        if node.is_at_least(0, 5) and node in thoroughly:
+        if node in thoroughly:
             check_attested(federation, node)
         if node.is_under_test():
             check_sizes(federation, node)
-        if node.is_under_test() and "parts" not in federation.without:
             check_large_datasets(federation, node, [it for it in federation.providers()
                                                     if node in (*thoroughly, it.signer)])
     return seen
@@ -298,7 +295,7 @@ def open_gates(federation, is_patient):
     """Waits until every node may sign by itself. A node with a single peer would wait 30 s, so its
     operator confirms the clock unless `is_patient`. The nodes must have caught up."""
     for node in federation.members():
-        if node.has_gate() and node.confirmed_process is not node.process:
+        if node.confirmed_process is not node.process:
             if not is_patient and has_few_peers(federation, node) \
                     and node.status().get("signing") != "open":
                 node.confirm_clock()
@@ -351,9 +348,7 @@ def settle(federation, step, last=False):
             model.blocked or model.lifted or federation.backdated):
         eventually(CONVERGE_SECONDS, check_blocks, federation)
     for node in federation.members():
-        if node.is_at_least(0, 5):
-            heads.check_latest(federation, node)
-    for node in tested(federation):
+        heads.check_latest(federation, node)
         check_unsigned_text(federation, node)
         check_marks(federation, node)
     federation.end_step()

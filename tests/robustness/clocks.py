@@ -28,7 +28,7 @@ def pinned_version(node):
 
 
 def check_gate_closed(node):
-    if node.has_gate() and node.status().get("signing") == "open":
+    if node.status().get("signing") == "open":
         raise Violation("8 wrong clock was trusted", f"{node} signs by itself")
 
 
@@ -65,7 +65,7 @@ def correct_clocks(federation, nodes):
         node.set_clock(0, federation.skew)
     catch_up(federation)
     for node in federation.members():
-        if node.has_gate() and (node in nodes or len(nodes) > 1):
+        if node in nodes or len(nodes) > 1:
             eventually(CONVERGE_SECONDS, check_gate_open, node)
     for node in nodes:
         feeds.check_dates(federation, node)
@@ -90,14 +90,12 @@ def jump(federation, step):
     for seconds in step.shuffled([step.pick(AHEAD), step.pick(BEHIND)]):
         node.set_clock(seconds, federation.skew)
         feeds.watch(feeds.WATCH_SECONDS, check_harmless, federation, node, pinned)
-        if seconds > 0 or node.has_repair():
-            publish(federation, step, participant)
+        publish(federation, step, participant)
     correct_clocks(federation, [node])
     return "done"
 
 
 def start_wrong(federation, step):
-    """A released node gets no command meanwhile, because it would sign the wrong time."""
     participant, node = prepare(federation, step)
     pinned = pinned_version(node)
     node.stop()
@@ -106,16 +104,15 @@ def start_wrong(federation, step):
     node.set_clock(step.pick(BEHIND if step.one_in(3) else AHEAD), federation.skew)
     node.start()
     feeds.watch(feeds.START_SECONDS + feeds.WATCH_SECONDS, check_harmless, federation, node, pinned)
-    if node.has_repair():
-        publish(federation, step, participant)
+    publish(federation, step, participant)
     correct_clocks(federation, [node])
     return "done"
 
 
-def pick_with_median_rule(federation, step, fits=bool):
+def pick_for_wrong_clock(federation, step, fits=bool):
     if not federation.skew:
         raise Skip
-    return feeds.pick_signer(federation, step, lambda it: it.signer.has_repair() and fits(it))
+    return feeds.pick_signer(federation, step, fits)
 
 
 def check_state(node, wanted):
@@ -128,24 +125,15 @@ def other_hubs(federation, node):
     return [it for it in federation.members() if it.hub and it.operator != node.operator]
 
 
-def outvoted_seconds(federation):
-    """How far ahead a clock must be so that no peer votes for it. A release without the gate does
-    not tell its time, and counts as agreeing if its last signature looks under 30 minutes old. Its
-    vote could tie that of the only other peer that has connected so far."""
-    if all(it.has_gate() for it in federation.members()):
-        return 25 * MINUTE
-    return 45 * MINUTE
-
-
 def publish_ahead(federation, step):
     """The clock is ahead by too little to look absurd, and by enough for peers to hold a head back.
     They must get the change while the clock is still wrong."""
-    participant = pick_with_median_rule(federation, step)
+    participant = pick_for_wrong_clock(federation, step)
     node = participant.signer
     hub = step.pick(other_hubs(federation, node))
     if not node.can_jump or step.one_in(2):
         node.stop()
-    node.set_clock(outvoted_seconds(federation), federation.skew)
+    node.set_clock(25 * MINUTE, federation.skew)
     if not node.process:
         node.start()
     eventually(CONVERGE_SECONDS, check_state, node, "clock_ahead")
@@ -176,7 +164,7 @@ def check_votes(node, wrong_peers, seconds):
 
 def mislead(federation, step):
     """One of a node's two hubs gets a wrong clock, and then the other."""
-    participant = pick_with_median_rule(
+    participant = pick_for_wrong_clock(
         federation, step, lambda it: not it.signer.hub
         and len({hub.operator for hub in other_hubs(federation, it.signer)}) == 2
         and sum(node.hub for node in federation.members()) == 2)
@@ -203,10 +191,9 @@ def check_held(nodes, since):
 
 
 def boot_all_ahead(federation, step):
-    """All clocks agree, and are wrong. A released node would sign, so it keeps the right time."""
-    pick_with_median_rule(federation, step)
-    nodes = sorted((it for it in federation.members() if it.has_repair()),
-                   key=lambda it: not it.hub)
+    """All clocks agree, and are wrong."""
+    pick_for_wrong_clock(federation, step)
+    nodes = sorted(federation.members(), key=lambda it: not it.hub)
     federation.touched.update(nodes)
     seconds, pinned = step.pick(AHEAD), {it: pinned_version(it) for it in nodes}
     for node in nodes:
@@ -230,7 +217,7 @@ def suspend_all(federation, step):
     # A clock that is behind would revive a certificate that has just expired.
     if any(it.expired_at for it in federation.model.feeds.values()):
         raise Skip
-    participant = pick_with_median_rule(federation, step)
+    participant = pick_for_wrong_clock(federation, step)
     nodes = sorted(federation.members(), key=lambda it: not it.hub)
     federation.touched.update(nodes)
     for node in nodes:
@@ -245,12 +232,11 @@ def suspend_all(federation, step):
     resumed_at = time.monotonic()
     for node in nodes:
         node.pause(False)
-    held = [it for it in nodes if it.has_repair()]
-    check_held(held, resumed_at)
+    check_held(nodes, resumed_at)
     publish(federation, step, participant)
     time.sleep(max(resumed_at + HOLD_SECONDS - 5 - time.monotonic(), 0))
-    check_held(held, resumed_at)
-    for node in held:
+    check_held(nodes, resumed_at)
+    for node in nodes:
         eventually(CONVERGE_SECONDS, check_gate_open, node)
     correct_clocks(federation, nodes)
     return "done"

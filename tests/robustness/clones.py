@@ -67,8 +67,7 @@ def run_clone(federation, step):
     open_gates(federation, is_patient=False)
     time.sleep(feeds.WATCH_SECONDS)
     copy.start()
-    if node.has_gate():  # the two take links from each other, so the copy might wait 30 s
-        copy.run("clock", "--confirm")
+    copy.run("clock", "--confirm")  # the two take links from each other, so it might wait 30 s
     eventually(CONVERGE_SECONDS, check_noticed, node)
     copy.stop()
     federation.site.shell("rm", "-r", copy.home)
@@ -86,10 +85,6 @@ def run_clone(federation, step):
 
 def resume_after_copy(federation, node):
     """Only a person can say that the copy has stopped."""
-    if not node.has_repair():
-        node.confirm_clock()
-        feeds.recover_overtaken(federation, node)
-        return
     answer = repairs.run(node, "--yes", "--keep-key")
     if answer.status != repairs.PROBLEMS_LEFT or node.status()["signing"] != "cloned":
         raise Violation("10 script resumed signing", f"at {node}:\n{answer.text}")
@@ -109,8 +104,7 @@ def check_copy_is_stopped(copy, participants):
 
 def start_old_snapshot(federation, step):
     """Somebody tries a snapshot while the original runs. It must not take the feeds over."""
-    participant = feeds.pick_signer(
-        federation, step, lambda it: it.signer.has_repair() and not it.signer.sources)
+    participant = feeds.pick_signer(federation, step, lambda it: not it.signer.sources)
     node = participant.signer
     writer = Writer(federation, participant, node)
     node.stop()

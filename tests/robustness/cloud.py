@@ -87,8 +87,7 @@ def mirrored_numbers(node, keeper):
 
 def is_in_mirror(federation, node, cloud, _):
     keeper = federation.participants[federation.north.operator]
-    if not node.is_at_least(0, 6) or not federation.program.knows("rules", "mirror") \
-            or keeper is cloud.participant or not rules_list(node, "mirror", "mirrors"):
+    if keeper is cloud.participant or not rules_list(node, "mirror", "mirrors"):
         return False
     owners = collections.defaultdict(list)
     for identity in rules_list(node, "identity", "identities"):

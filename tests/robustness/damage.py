@@ -146,14 +146,13 @@ def flip_bits(federation, step):
     """A reader, a command or the background check meets the damage."""
     settle(federation, step)
     source = step.pick(it for it in federation.members() if it.hub)
-    node = step.pick(it for it in federation.members() if it is not source and it.is_at_least(0, 6))
+    node = step.pick(it for it in federation.members() if it is not source)
     offers = {(it.id, key) for it in federation.providers() if not federation.feed(it).revoked
               for key in writes.live_offers(federation, it) if key != it.large_key}
     documents = with_others(step, step.pick(offers & held_by_all([node, source])), node, source)
     federation.touched.add(node)
     original, earlier_bans = read_document(node, documents[0]), bans(federation)
-    finder = step.pick(["reader", "verify", "backup", "background",
-                        *(["repair"] if node.has_repair() else [])])
+    finder = step.pick(["reader", "verify", "backup", "background", "repair"])
     damage(node, step, documents)
     if finder == "background":
         node.change_setting("verify_every", 1)

@@ -1,11 +1,9 @@
 """A federation of real nodes, its model, and what its operators know and do."""
 
-import functools
 import hashlib
 import json
 import re
 import shutil
-import subprocess
 from typing import NamedTuple
 
 from machines import Machine, Page, Violation, serve_portal
@@ -22,18 +20,6 @@ class Skip(Exception):
 class Program(NamedTuple):
     name: str
     path: str
-
-    @functools.cache
-    def knows(self, command, word):
-        """Whether the command's help has this word."""
-        return word in subprocess.run([self.path, command, "--help"], capture_output=True,
-                                      text=True).stdout
-
-    @functools.cache
-    def version(self):
-        """As a tuple of numbers."""
-        printed = subprocess.check_output([self.path, "--version"], text=True)
-        return tuple(int(part) for part in printed.split()[1].split("."))
 
 
 class Backup(NamedTuple):
@@ -132,18 +118,6 @@ class Node(Machine):
         """A released node gets fewer operations and checks."""
         return self.program is self.federation.program
 
-    def is_at_least(self, *version):
-        """Whether it runs the program under test, or a release of this version or later."""
-        return self.is_under_test() or self.program.version() >= version
-
-    def has_gate(self):
-        """Whether it waits for its peers before it signs by itself. Release 0.5 does not."""
-        return self.program.knows("clock", "--confirm")
-
-    def has_repair(self):
-        """Whether it has `fedcat repair`, and with it the clock rule of the median."""
-        return self.program.knows("repair", "--keep-key")
-
     def confirm_clock(self):
         self.must("clock", "--confirm")
         self.may_outvote_peers = True
@@ -222,10 +196,9 @@ class Node(Machine):
 
 
 class Federation:
-    def __init__(self, site, program, without, skew):
+    def __init__(self, site, program, skew):
         self.site, self.program, self.model = site, program, Model()
         self.skew = skew  # the library that gives a program a wrong clock, if there is one
-        self.without = without  # operations and checks to leave out
         self.nodes, self.participants = [], {}
         self.touched = set()  # the nodes that the current step has used
         self.unchecked = []  # answers to the current step

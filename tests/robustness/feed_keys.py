@@ -19,8 +19,7 @@ WRITING_CALLS = "write,pwrite64,writev", "fsync,fdatasync", "sendto,sendmsg"
 
 def pick_writer(federation, step, fits=bool):
     """Its feed has a version by the current key, without which no key can be kept."""
-    participant = feeds.pick_signer(federation, step,
-                                    lambda it: it.signer.has_repair() and fits(it))
+    participant = feeds.pick_signer(federation, step, fits)
     writer = Writer(federation, participant, participant.signer)
     writes.publish_new(writer, step, f"urn:late:{participant}")
     catch_up(federation)

@@ -11,7 +11,7 @@ from machines import Violation
 from model import PUBLIC
 
 WATCH_SECONDS = 1.5  # a node looks for work once a second
-START_SECONDS = 3  # release 0.5 waits this long for a peer, and then signs
+START_SECONDS = 3  # a node without peers would sign nothing before this, even without its gate
 
 
 def can_sign(federation, participant):
@@ -22,7 +22,7 @@ def can_sign(federation, participant):
 def pick_signer(federation, step, fits=bool):
     """Settles, and returns a participant whose node is meant to survive these faults."""
     participant = step.pick(it for it in federation.providers() if can_sign(federation, it)
-                            and it.signer.is_at_least(0, 6) and fits(it))
+                            and fits(it))
     if federation.model.disputed:
         raise Skip
     settle(federation, step)
@@ -34,11 +34,10 @@ def pick_hub_with_standby(federation, step):
     """Settles, and returns a hub's operator and another of its nodes, which is added if need be."""
     def standbys(participant):
         return [it for it in federation.members() if it.operator == participant.name
-                and it is not participant.signer and it.has_repair()]
+                and it is not participant.signer]
 
     def fits(participant):
-        return participant.key_name == "operator" and participant.signer.hub \
-            and participant.signer.has_repair()
+        return participant.key_name == "operator" and participant.signer.hub
 
     has_pair = any(fits(it) and standbys(it) for it in federation.providers())
     operator = pick_signer(federation, step, lambda it: fits(it) and (standbys(it) or not has_pair))
@@ -90,7 +89,7 @@ def check_cannot_sign(writer, step):
     answer = writes.publish(writer, step, key, marker, PUBLIC)
     if answer.outcome == "done":
         raise Violation("8 key signed after a rollback", f"{writer.participant} at {writer.node}")
-    if writer.node.has_repair() and "fedcat repair" not in answer.text:
+    if "fedcat repair" not in answer.text:
         raise Violation("10 refusal does not name repair", f"at {writer.node}:\n{answer.text}")
 
 
@@ -109,13 +108,3 @@ def recover(federation, participant):
         raise Violation("6 recover failed", answer.text)
     recovery.moved(federation, participant, node, answer.text, was_stolen=False)
     federation.end_step()
-
-
-def recover_overtaken(federation, node):
-    """The remedy of releases without `repair`, once the node has caught up."""
-    for participant in out_of_step(federation, node):
-        if node.program.knows("recover", "--dry-run"):
-            losses = node.must("recover", participant.id, "--dry-run", "--json").objects()[0]
-            if losses["entries"] or losses["more"] or not losses["surveyed"]:
-                raise Violation("7 false alarm", f"{node} has caught up, but reports {losses}")
-        recover(federation, participant)

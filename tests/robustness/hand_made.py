@@ -16,7 +16,7 @@ from documents import document
 from federation import Skip
 from machines import Violation
 from model import MEMBERS, READING_KEY, ReadingKey
-from oversight import check_held, check_marks, check_warning, fetch_record, tested
+from oversight import check_held, check_marks, check_warning, fetch_record
 from writer import Writer
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "e2e"))
@@ -72,11 +72,9 @@ def next_certificate(federation, participant, charter):
 
 
 def in_good_standing(federation, participants):
-    """Those that are not revoked or expired, and that run no release before 0.5."""
+    """Those that are not revoked or expired."""
     return [it for it in participants if it.signer and not federation.feed(it).revoked
-            and not federation.feed(it).expired_at and all(
-                node.is_at_least(0, 5) for node in federation.nodes
-                if node is it.signer or node.operator == it.name)]
+            and not federation.feed(it).expired_at]
 
 
 # -- strangers
@@ -164,9 +162,7 @@ def sign_late_private_on(federation, step):
 
     If they have already signed "off" under a later charter, that outranks it, and nobody warns.
     """
-    if federation.model.private or not all(it.is_at_least(0, 5) for it in federation.nodes):
-        raise Skip  # a release before 0.5 would stay private for good
-    if not governance.can_propose_rules(federation):
+    if federation.model.private or not governance.can_propose_rules(federation):
         raise Skip
     keys, charter = retired_keys(federation, step)
     pin_everywhere(federation, step)
@@ -205,11 +201,11 @@ def sign_rival(federation, step):
     for record in successors:
         post(federation, node, record, *keys)
     settle(federation, step)  # it expects no dispute
-    for node in tested(federation):
+    for node in federation.members():
         if any(fetch_record(node, it).status == 200 for it in successors):
             raise Violation("4 successor of a rival charter was stored", f"at {node}")
     check_warning(federation, "rival_charter", rival.hash().hex())
-    for node in tested(federation):
+    for node in federation.members():
         node.must("charter", "pin", pinned)
     check_warning(federation, "rival_charter", rival.hash().hex(), False)
     return "done"
@@ -237,7 +233,7 @@ def seize(federation, victim):
     key_file = federation.site.folder / north.home / f"keys/feed-{name}.key"
     renewal = next_certificate(federation, victim, charter_of(federation, federation.governor))
     version = north.get(f"/v1/participants/{victim.id}")["version"]
-    victim.imposition = federation.model.time, tested(federation)
+    victim.imposition = federation.model.time, federation.members()
     federation.feed(victim).was_seized = True
     spread(federation, north, renewal.but(
         feed_key=public_key(key_file), incarnation=renewal.fields["incarnation"] + 1,
@@ -284,7 +280,7 @@ def impose_feed_key(federation, step):
     eventually(CONVERGE_SECONDS, check_convergence, federation)
     if marker in north.run("get", offer, "--reader", victim.name, quiet=True).text:
         raise Violation("3 imposed key opened a restricted offer", f"{offer} at {north}")
-    for node in tested(federation):
+    for node in federation.members():
         check_marks(federation, node)
     eventually(ANSWER_SECONDS, check_warning, federation, "imposed_keys", victim.id)
     provider.signer.must("group", "confirm", victim.argument(), "--reading-key", key.public,
@@ -304,8 +300,7 @@ def claim_node(federation, step):
     """The node restarts, so that it has to connect while the claim stands."""
     if federation.rivals:
         raise Skip
-    mixed = len(tested(federation)) < len(federation.members())  # those dial only one claimant
-    node = step.pick(it for it in tested(federation) if not (mixed and it.hub))
+    node = step.pick(federation.members())
     claimant = step.pick(it for it in in_good_standing(federation, federation.providers())
                          if it.key_name == "operator" and it.name != node.operator)
     settle(federation, step)
@@ -325,7 +320,7 @@ def claim_node(federation, step):
 
 
 def check_stray(federation, participant, key):
-    for node in tested(federation):
+    for node in federation.members():
         listed = node.must("list", "--participant", participant.id, "--json", quiet=True).objects()
         count = node.get(f"/v1/participants/{participant.id}").get("stray_entries")
         if not count or not any(it["key"] == key and it.get("stray") for it in listed):

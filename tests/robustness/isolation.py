@@ -50,8 +50,7 @@ def starts_harvest_within(seconds, writer):
 
 def restart_often(federation, step):
     """No run lasts as long as `sign_alone_after`, but together they do, so a harvest must come."""
-    participant = feeds.pick_signer(
-        federation, step, lambda it: it.signer.has_repair() and not it.portal)
+    participant = feeds.pick_signer(federation, step, lambda it: not it.portal)
     node = participant.signer
     writer = Writer(federation, participant, node)
     if not writer.feed.can_restrict(PUBLIC):

@@ -3,7 +3,6 @@
 import signal
 
 from checks import markers_in
-from federation import Skip
 from machines import Violation
 
 
@@ -55,8 +54,6 @@ def upgrade(federation, step):
 def export_keys(federation, step):
     """The folder must have the node's reading keys, and no recovery key that is nobody's."""
     node = step.pick(it for it in federation.usable() if it.reading_keys)
-    if not node.program.knows("key", "export"):
-        raise Skip
     site, folder = federation.site, federation.new_name("keys{}")
     kept = {it: f"{node.home}/keys/recovery-{it.key_name}.key" for it in federation.providers()
             if it.signer is node and not federation.feed(it).revoked

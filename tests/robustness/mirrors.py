@@ -16,14 +16,8 @@ def row: {{Holder: "Holder", "Company number": .siren, Scheme: "{MIRRORED_SCHEME
 """
 
 
-def check_supported(federation, step):
-    if not federation.program.knows("rules", "mirror") \
-            or not governing(federation, step).is_at_least(0, 6):
-        raise Skip
-
-
 def change_mirror(federation, step):
-    check_supported(federation, step)
+    governing(federation, step)
     keeper = federation.participants[federation.north.operator].id
     if rules_list(federation.north, "mirror", "mirrors") and step.one_in(2):
         return decide(federation, step, "rules", "mirror", "remove", keeper)
@@ -33,7 +27,7 @@ def change_mirror(federation, step):
 
 def change_identity(federation, step):
     """Now and then a provider gets another's number, which may then count for neither."""
-    check_supported(federation, step)
+    governing(federation, step)
     others = set(federation.clouds) - {federation.north.operator}
     if not others:
         raise Skip
@@ -45,7 +39,7 @@ def change_identity(federation, step):
 
 def harvest_register(federation, step):
     """The register lists a stranger and most providers. The governors' decisions come first."""
-    check_supported(federation, step)
+    governing(federation, step)
     kill_after, federation.kill_after = federation.kill_after, None
     if not rules_list(federation.north, "mirror", "mirrors"):
         change_mirror(federation, step)
@@ -54,8 +48,6 @@ def harvest_register(federation, step):
     federation.kill_after = kill_after
 
     writer = pick_writer(federation, step, among={federation.north.operator})
-    if not writer.node.is_at_least(0, 6):
-        raise Skip
     numbers = [it.company_number for it in federation.clouds.values() if not step.one_in(4)]
     federation.serve(PATH, json.dumps([{"siren": it} for it in ["siren:999", *numbers]]))
     configure(writer, "add", federation.portal_url + PATH, "--name", MIRROR_SOURCE, "--any-address",

@@ -86,8 +86,8 @@ def read(federation, step):
 
 # name: (weight, function)
 OPERATIONS = {
-    "publish": (10, writes.putting(writes.publish, any_release=True)),
-    "post": (5, writes.putting(writes.post, any_release=True)),
+    "publish": (10, writes.putting(writes.publish)),
+    "post": (5, writes.putting(writes.post)),
     "put": (3, writes.putting(writes.replace, edits=True)),
     "xfsc-put": (3, writes.putting(writes.xfsc_put, status="active")),
     "post-event": (2, writes.putting(writes.post_event)),

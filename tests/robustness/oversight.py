@@ -3,11 +3,6 @@
 from machines import Violation
 
 
-def tested(federation):
-    """Releases before 0.5 show no marks or warnings, and store what this one refuses."""
-    return [it for it in federation.members() if it.is_at_least(0, 5)]
-
-
 def fetch_record(node, record):
     return node.request("GET", f"/v1/records/{record.hash().hex()}", token=node.token("guest"),
                         quiet=True)
@@ -20,7 +15,7 @@ def check_held(nodes, record):
 
 
 def check_warning(federation, kind, subject, expected=True):
-    for node in tested(federation):
+    for node in federation.members():
         warnings = (node.status().get("governance") or {}).get("warnings", [])
         if any((it["kind"], it["subject"]) == (kind, subject) for it in warnings) != expected:
             raise Violation(f"7 warning {kind} " + ("is missing" if expected else "did not end"),

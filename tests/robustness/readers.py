@@ -7,7 +7,7 @@ from writer import GROUPS, Writer
 
 
 def change_group(federation, step):
-    writer = Writer.pick(federation, step, any_release=True)
+    writer = Writer.pick(federation, step)
     group = step.pick(GROUPS)
     members = step.pick(writer.feed.cells["group", group])
     others = [it.name for it in federation.providers() if it is not writer.participant]
@@ -34,7 +34,7 @@ def change_group(federation, step):
 
 
 def replace_reading_key(federation, step):
-    return replace_key(Writer.pick(federation, step, may_be_replaced=False, any_release=True), step)
+    return replace_key(Writer.pick(federation, step, may_be_replaced=False), step)
 
 
 def replace_key(writer, _):

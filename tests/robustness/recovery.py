@@ -82,19 +82,8 @@ def restore_store(federation, step, node=None, backup=None):
     return "done"
 
 
-def recovery_options(node, participants):
-    """Earlier releases take only recovery keys, not a folder with reading keys too."""
-    return [word for it in participants for word in (
-        "--recovery", it.safe if node.program.knows("key", "export") else it.recovery_key)]
-
-
-def http_port_was_taken(federation, node, answer):
-    """Whether the old machine still listens on the backup's http.listen. Release 0.3 says so only
-    in its log if the node answered on its control socket before it stopped."""
-    text, log = answer.text, node.site.folder / node.home / "catch-up.log"
-    if "start-errors" in federation.without and log.exists():
-        text += log.read_text(errors="replace")
-    return "Address already in use" in text
+def recovery_options(participants):
+    return [word for it in participants for word in ("--recovery", it.safe)]
 
 
 def run_recovery(federation, step, node, words, left_out=()):
@@ -117,7 +106,7 @@ def run_recovery(federation, step, node, words, left_out=()):
         if may_have_finished and "leave out the backup" in answer.text:
             words = ["restore", *words[2:]]
         may_have_finished = answer.status < 0 and "now publishes from this node" in answer.text
-        if http_port_was_taken(federation, node, answer):
+        if "Address already in use" in answer.text:  # the old machine still has the HTTP port
             node.configure()
         for charter in federation.pins if "fedcat charter pin" in answer.text else ():
             node.run("charter", "pin", charter)
@@ -133,8 +122,6 @@ def moved(federation, participant, node, report, was_stolen):
     participant.signer, participant.recovered_at = node, federation.model.time
     federation.unconfirmed |= {participant, node}
     federation.stranded.discard(participant)
-    for key in sorted(participant.saved_keys) if not node.program.knows("key", "export") else ():
-        report += node.run("reading-key", "import", participant.saved(key)).text
     node.reading_keys |= participant.saved_keys
     if was_stolen:
         reading_keys.expect_new(federation, participant, node, "stolen")
@@ -143,8 +130,8 @@ def moved(federation, participant, node, report, was_stolen):
     federation.check_groups(participant, report)
 
 
-def stolen(step, node):
-    return ["--stolen"] if node.program.knows("recover", "--stolen") and step.one_in(4) else []
+def stolen(step):
+    return ["--stolen"] if step.one_in(4) else []
 
 
 def warned(report):
@@ -163,15 +150,15 @@ def replace_machine(federation, step, old=None, backup=None):
     if any(federation.feed(it).revoked for it in participants):
         raise Skip
     prepare_loss(federation, step, old, participants)
-    hasty = step.one_in(4) and not model.private and "caught-up-restores" not in federation.without
+    hasty = step.one_in(4) and not model.private
     safe = [it for it in participants if has_left_its_node(federation, it, old)]
     has_backup = hasty or not step.one_in(4)
-    theft = stolen(step, old)  # then a participant's new feed key may be the thief's
+    theft = stolen(step)  # then a participant's new feed key may be the thief's
     gone = moved_away(federation, old, backup) if has_backup and not (hasty or theft) else []
     old_key, node = old.key, successor(federation, step, old)
     source = [backup.folder, "--via", via.url] if has_backup else \
         [via.url, "--federation", federation.id]
-    words = ["restore", *source, *recovery_options(node, participants + gone), *theft,
+    words = ["restore", *source, *recovery_options(participants + gone), *theft,
              "--replaces", old_key, *node.address_options(), *(["--caught-up"] if hasty else [])]
     if model.private or model.private_at >= model.settled_at:
         words += ["--token-file", federation.site.write("via.token", via.token("guest"))]
@@ -182,15 +169,14 @@ def replace_machine(federation, step, old=None, backup=None):
     for participant in recovered:  # the restore cannot know who replaced its key
         if not has_feed_key(node, participant):
             report += run_recovery(federation, step, node, [
-                "takeover", *recovery_options(node, [participant]), *theft])
+                "takeover", *recovery_options([participant]), *theft])
     federation.intruders.add(old_key)
     for participant in participants:
         feed = federation.feed(participant)
         saved = feed.cells[READING_KEY]
         if hasty or warned(report) or participant not in safe:
             federation.may_lose(participant, backup.time if hasty else model.settled_at)
-        if "replaced-keys" not in federation.without:  # the folder has the newest key
-            feed.assign(READING_KEY, saved)
+        feed.assign(READING_KEY, saved)  # the folder has the newest key
         moved(federation, participant, node, report, theft)
     if node is not old:
         old.dropped_at = model.time
@@ -205,8 +191,7 @@ def moved_away(federation, node, backup):
     """The hosted participants that are elsewhere now. The operator still has their saved keys."""
     return sorted((it for it in backup.hosted if it.key_name != "operator" and not it.left
                    and it.signer is not node and it not in federation.unconfirmed
-                   and not federation.feed(it).revoked
-                   and "moved-participants" not in federation.without), key=str)
+                   and not federation.feed(it).revoked), key=str)
 
 
 def has_feed_key(node, participant):
@@ -230,8 +215,7 @@ def restore_sources(federation, node, backup, report, heard_peers):
     for participant, source in node.sources.items():
         name, feed = participant.host, federation.feed(participant)
         source.restored = True
-        reason = participant.signer is node and "restored-sources" not in federation.without \
-            and source.restore(feed, heard_peers)
+        reason = participant.signer is node and source.restore(feed, heard_peers)
         if reason and not listed[name]["paused"]:
             raise Violation("3 restored source is not paused", f"{name} at {node}: {reason}")
         if reason and not (name in report and name in node.run("status", quiet=True).text):
@@ -267,9 +251,9 @@ def take_over(federation, step, among=None):
     if node.restored_at >= federation.model.settled_at or node in federation.unconfirmed:
         settle(federation, step)
     safe = has_left_its_node(federation, participant)
-    theft = stolen(step, node)
+    theft = stolen(step)
     report = run_recovery(federation, step, node, [
-        "takeover", *recovery_options(node, [participant]), *theft])
+        "takeover", *recovery_options([participant]), *theft])
     if warned(report) or not safe:
         federation.may_lose(participant, federation.model.settled_at)
     moved(federation, participant, node, report, theft)
@@ -284,7 +268,7 @@ def recover_key(federation, step, among=None):
     prepare_loss(federation, step, None, [participant])
     if node.restored_at >= federation.model.settled_at:
         raise Skip
-    theft = stolen(step, node)
+    theft = stolen(step)
     words = "recover", participant.id, *theft, "--recovery", participant.recovery_key
     federation.hand_over_kill(node, slower=3)
     answer = node.run(*words)

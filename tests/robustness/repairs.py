@@ -155,7 +155,7 @@ def check_aftermath(federation, node, participants):
 def replace_stolen_keys(federation, node):
     """A thief had the machine's keys, so every feed that it signs gets a new one."""
     participants = recovery.signed_at(federation, node)
-    report = must(node, "--stolen", "--yes", *recovery.recovery_options(node, participants))
+    report = must(node, "--stolen", "--yes", *recovery.recovery_options(participants))
     for participant in participants:
         recovery.moved(federation, participant, node, report, was_stolen=True)
     federation.end_step()

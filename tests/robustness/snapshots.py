@@ -109,8 +109,6 @@ def await_heartbeat(writer):
 
 def go_on(writer, step, is_heartbeat_due):
     """Signs what the rollback will undo."""
-    if not writer.node.has_repair():
-        return change_offers(writer, step)
     kinds = ["changes", "publish and delete", *(["heartbeat"] if is_heartbeat_due else [])]
     kind = step.pick(kinds)
     if len(recovery.signed_at(writer.federation, writer.node)) > 1 and step.one_in(2):
@@ -153,9 +151,6 @@ def apply_remedy(writer, step, forgotten):
     federation, node = writer.federation, writer.node
     eventually(ANSWER_SECONDS, repairs.check_noticed, federation, node, forgotten.participants)
     feeds.check_cannot_sign(writer, step)
-    if not node.has_repair():
-        feeds.recover_overtaken(federation, node)
-        return
     report = repairs.keep_keys(federation, step, node, forgotten.participants)
     repairs.check_shown(node, report, forgotten.changed, forgotten.deleted)
 
@@ -187,7 +182,7 @@ def roll_back(federation, step, is_alone=False):
     feeds.check_uncontested(federation)
 
     apply_remedy(writer, step, forgotten)
-    # Until the node has counted as many arrivals again, any release refuses the cursor.
+    # Until the node has counted as many arrivals again, it refuses the cursor.
     for _ in range(max(arrivals - node.status()["arrivals"], 1)):
         writes.publish_new(writer, step, f"urn:late:{participant}")
     catch_up(federation)
@@ -203,7 +198,7 @@ def roll_back_alone(federation, step):
 
 def roll_back_twice(federation, step):
     """The second time, the node has also forgotten its repair."""
-    participant = feeds.pick_signer(federation, step, lambda it: it.signer.has_repair())
+    participant = feeds.pick_signer(federation, step)
     writer = Writer(federation, participant, participant.signer)
     snapshot = take_snapshot(federation, participant)
     for _ in range(2):
@@ -264,7 +259,7 @@ def pick_holder(federation, step):
     """Returns a participant, and a node that `repair` asks: a hub, or its own hub's standby."""
     if step.one_in(3):
         return feeds.pick_hub_with_standby(federation, step)
-    participant = feeds.pick_signer(federation, step, lambda it: it.signer.has_repair())
+    participant = feeds.pick_signer(federation, step)
     return participant, step.pick(it for it in federation.members()
                                   if it.hub and it.operator != participant.signer.operator)
 

@@ -232,8 +232,6 @@ def damage_harvested(writer, step):
 
 def harvest_own_key(writer, step):
     """The portal gets a key that was published by hand. The source takes it only if told to."""
-    if not writer.node.program.knows("source", "--take-over"):
-        raise Skip
     source, name = source_of(writer, step), writer.participant.host
     key = portal_keys(writer.participant, len(source.portal.records) + 1)[-1]
     if publish_by_hand(writer, step, key) != "done":

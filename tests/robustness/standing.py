@@ -24,7 +24,7 @@ def end_service(federation, step):
     ending = step.pick(["deprecated", "ended", "revoked", "takedown"])
     if ending == "takedown":
         governing(federation, step)
-    provider = step.pick(it for it in federation.providers() if it.signer.is_at_least(0, 6))
+    provider = step.pick(federation.providers())
     writer = Writer.pick(federation, step, may_be_replaced=False, among={provider.name})
     kill_after, writer.node.kill_after = writer.node.kill_after, None
     service, outcome = publish_service(writer)
@@ -48,7 +48,7 @@ def rename(federation, step):
     north = governing(federation, step)
     participant = step.pick(
         it for it in expendable(federation) if it.signer in federation.usable()
-        and it.signer.is_at_least(0, 6) and not federation.feed(it).revoked
+        and not federation.feed(it).revoked
         and not federation.feed(it).expired_at)
     if participant.signer.restored_at >= federation.model.settled_at:
         raise Skip

@@ -22,8 +22,7 @@ def as_administrator(federation, step):
     Readers are only added where the feed is not signed: there, a reader's grant makes the node
     replace a lost reading key at a time that the model does not know.
     """
-    node = step.pick(it for it in federation.usable() if it.process and it.is_under_test()
-                     and it.program.knows("grant", "admin"))
+    node = step.pick(it for it in federation.usable() if it.process and it.is_under_test())
     participant = step.pick(it for it in federation.providers()
                             if not federation.feed(it).expired_at)
     role = "publisher" if node in (participant.signer, *participant.former_signers) else "reader"

@@ -21,7 +21,7 @@ class Writer:
         self.may_lack_rights = False  # the token of its last request
 
     @classmethod
-    def pick(cls, federation, step, may_be_replaced=True, any_release=False, among=None):
+    def pick(cls, federation, step, may_be_replaced=True, among=None):
         """Most writes go to the same few feeds, where they meet."""
         among = among or (federation.participants if step.one_in(4) else federation.busy)
         participant = step.pick(it for it in federation.providers()
@@ -29,8 +29,6 @@ class Writer:
         node = participant.signer
         if may_be_replaced and participant.former_signers and step.one_in(3):
             node = step.pick(it for it in participant.former_signers if not it.paused)
-        if not node.is_at_least(0, 5) and not any_release:
-            raise Skip
         federation.touched.add(participant)
         federation.hand_over_kill(node)
         return cls(federation, participant, node)
@@ -72,7 +70,7 @@ class Writer:
     def is_unhindered(self):
         """Whether the manual gives the node no reason to refuse the participant's writes."""
         federation, node = self.federation, self.node
-        return node is self.participant.signer and node.is_at_least(0, 5) and not (
+        return node is self.participant.signer and not (
             self.may_be_killed or self.may_lack_rights or node.full or self.feed.revoked
             or node.restored_at >= federation.model.settled_at or federation.expelled_at(node)
             or self.participant in federation.stranded or federation.model.disputed)

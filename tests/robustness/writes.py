@@ -23,11 +23,10 @@ def live_offers(federation, participant):
             if versions != {None} and "/portal/" not in key]
 
 
-def putting(route, any_release=False, edits=False, takes_audience=True, status=None,
-            replaces=True):
+def putting(route, edits=False, takes_audience=True, status=None, replaces=True):
     """An operation that sends a new version of an offer, or its text to another audience."""
     def operation(federation, step):
-        writer = Writer.pick(federation, step, any_release=any_release)
+        writer = Writer.pick(federation, step)
         live = live_offers(federation, writer.participant)
         key = step.pick(live if edits or live and step.one_in(2) else
                         keys_in(writer.participant, step.pick(["trees", "roads"])))
