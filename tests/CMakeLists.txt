@@ -200,27 +200,8 @@ endforeach()
 # It plays four seeds per processor. Beside other long tests, its nodes would miss their time limits.
 fc_add_test(robustness_more COMMAND ${here}/robustness/run 5-60 ${robustness} LABELS nightly alone
             TIMEOUT 7200)
-fc_add_test(robustness_broken COMMAND ${here}/robustness/self_test broken ${robustness}
+fc_add_test(robustness_broken COMMAND ${here}/robustness/self_test ${robustness}
             LABELS nightly)
-set(released ${PROJECT_BINARY_DIR}/released/e3d1dcf/fedcat)
-fc_add_test(robustness_e3d1dcf_fails COMMAND ${here}/robustness/self_test e3d1dcf
-            ${robustness} RELEASED=${released} LABELS nightly history)
-set_tests_properties(robustness_e3d1dcf_fails PROPERTIES FIXTURES_REQUIRED e3d1dcf)
-set(released ${PROJECT_BINARY_DIR}/released/fa2405e/fedcat)
-fc_add_test(robustness_fa2405e_fails COMMAND ${here}/robustness/self_test fa2405e
-            ${robustness} RELEASED=${released} LABELS nightly history)
-set_tests_properties(robustness_fa2405e_fails PROPERTIES FIXTURES_REQUIRED fa2405e)
-set(released ${PROJECT_BINARY_DIR}/released/0946ab1/fedcat)
-fc_add_test(robustness_0946ab1_fails COMMAND ${here}/robustness/self_test 0946ab1
-            ${robustness} RELEASED=${released} LABELS nightly history)
-fc_add_test(robustness_0946ab1_passes ${robustness} LABELS nightly history
-            COMMAND ${here}/robustness/run 1-4 --fedcat ${released} --known-faults 0.4 --shrink 0)
-set_tests_properties(robustness_0946ab1_fails robustness_0946ab1_passes
-                     PROPERTIES FIXTURES_REQUIRED 0946ab1)
-set(released ${PROJECT_BINARY_DIR}/released/1e6be05/fedcat)
-fc_add_test(robustness_1e6be05_passes ${robustness} LABELS nightly history
-            COMMAND ${here}/robustness/run 1-4 --fedcat ${released} --known-faults 0.3 --shrink 0)
-set_tests_properties(robustness_1e6be05_passes PROPERTIES FIXTURES_REQUIRED 1e6be05)
 
 add_subdirectory(release)
 add_subdirectory(counterparts)
@@ -255,14 +236,12 @@ fc_add_test(demo COMMAND ${PROJECT_SOURCE_DIR}/node/demo --once NEEDS fedcat
 fc_add_test(build_folder COMMAND ${here}/tools/build_folder LABELS all PACKAGES bench)
 fc_add_test(package_built_in COMMAND ${here}/package/built_in ${PROJECT_BINARY_DIR} LABELS all
             NEEDS fedcat fedcat-sim fedcat-manuals)
-# All three pack in the build folder. Two also boot machines, and upgrade one from a release.
+# Both pack in the build folder. The second also boots machines, and upgrades one from the release.
 set(package NEEDS fedcat fedcat-sim fedcat-manuals TIMEOUT 2400 PACKAGES package)
 fc_add_test(package COMMAND ${here}/package/run ${PROJECT_BINARY_DIR} LABELS all ${package})
 fc_add_test(package_machines COMMAND ${here}/package/run ${PROJECT_BINARY_DIR} ${latest_release}
             LABELS nightly history ${package})
-fc_add_test(package_first_release COMMAND ${here}/package/run ${PROJECT_BINARY_DIR} dc251d5
-            LABELS nightly history ${package} history)
-set_tests_properties(package package_machines package_first_release PROPERTIES RESOURCE_LOCK cpack)
+set_tests_properties(package package_machines PROPERTIES RESOURCE_LOCK cpack)
 fc_add_test(package_arm64 COMMAND ${here}/package/arm64 LABELS nightly NEEDS fedcat
             PACKAGES package TIMEOUT 14400)
 # tests/run adds FEDCAT_BENCH when it runs these.

@@ -13,7 +13,7 @@
 #   readme     repeats a command of the README, which CI has run already
 #   first      does not wait for what the other tests need
 #   alone      keeps every processor busy by itself, so it runs when all other tests have ended
-#   history    builds an earlier release
+#   history    builds the latest release
 #   sanitized  is left to the build with sanitizers if it runs there too
 #   data       takes too long to run both with and without the public data
 function(fc_add_test name)

@@ -1,13 +1,8 @@
 # shellcheck shell=bash
 # For tests of what strangers, retired keys and governors can do. Source it after lib.sh; it changes
-# to the scratch directory. With RELEASED, the node "old" runs the program of that release.
+# to the scratch directory.
 HAND_SIGNED=$(realpath "$(dirname "${BASH_SOURCE[0]}")/hand_signed.py")
 cd "$SCRATCH" || exit
-if [ -n "${RELEASED:-}" ]; then
-    [ -x "$RELEASED" ] || skip "there is no $RELEASED; tests/release/build makes it"
-    # shellcheck disable=SC2034 # lib.sh reads it
-    PROGRAM["old"]=$RELEASED
-fi
 first_governors=(--key ./alice.key --key ./bruno.key) # those of `found`
 # shellcheck disable=SC2034
 later_governors=(--key ./dora.key --key ./emil.key) # those of `retire_governors`

@@ -76,11 +76,12 @@ as_typed() {
     eval "$1"
 }
 
-# released_before VERSION: whether RELEASED is set, and is a release earlier than VERSION
-released_before() {
-    [ -n "${RELEASED:-}" ] || return 1
-    ! printf '%s\n' "$1" "$("$RELEASED" --version | awk 'NR == 1 { print $2 }')" | sort -CV
-}
+# RELEASED is the program of the latest release, in the tests that tests/release registers. The
+# node "old" runs it.
+if [ -n "${RELEASED:-}" ]; then
+    [ -x "$RELEASED" ] || skip "there is no $RELEASED; tests/release/build makes it"
+    PROGRAM["old"]=$RELEASED
+fi
 
 # fc NODE COMMAND...: a command on that node's home
 fc() {

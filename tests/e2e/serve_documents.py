@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""serve_documents.py FOLDER: a static web server with ETags, on a free port of 127.0.0.1.
+"""serve_documents.py FOLDER [PORT]: a static web server with ETags, on 127.0.0.1.
 
 @HERE@ in a file becomes the server's URL. If NAME.status exists, NAME is answered with that status.
 If NAME.token exists, NAME needs that token as OpenStack does, and NAME.moved redirects to the URL
@@ -15,6 +15,7 @@ from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
 FOLDER = Path(sys.argv[1])
+PORT = int(sys.argv[2]) if len(sys.argv) > 2 else 0
 TYPES = {".html": "text/html", ".json": "application/json", ".jsonld": "application/ld+json"}
 
 
@@ -57,6 +58,6 @@ class Handler(BaseHTTPRequestHandler):
         pass
 
 
-server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
+server = ThreadingHTTPServer(("127.0.0.1", PORT), Handler)
 (FOLDER / "port").write_text(str(server.server_port))
 server.serve_forever()

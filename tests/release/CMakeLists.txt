@@ -1,146 +1,87 @@
-# Compatibility with the releases in releases.txt, each named by its commit.
+# The stored data of every release in releases.txt, and the interface and the program of the latest.
+# A release is named by its commit.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS releases.txt)
 file(STRINGS releases.txt rows REGEX "^[^#]")
-set(releases "")
-set(versions "")
-foreach(row IN LISTS rows)
-    if(NOT row MATCHES "^([0-9a-f]+) +([0-9]+\\.[0-9]+\\.[0-9]+) +([0-9a-f]+|-)$")
-        message(FATAL_ERROR "releases.txt: expected a commit, a version and a digest: ${row}")
-    endif()
-    list(APPEND releases ${CMAKE_MATCH_1})
-    list(APPEND versions ${CMAKE_MATCH_2})
-endforeach()
-list(GET releases -1 latest)
-set(latest_release ${latest} PARENT_SCOPE)
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 set(e2e ${here}/../e2e)
-set(programs ${PROJECT_BINARY_DIR}/released)
-
-# Sets `labels` for a test that needs the programs of these commits. CI builds only the latest
-# release, so a test that needs any other runs nightly. Every CI run has the guards of stored data
-# and of the interface, and one mixed federation.
-function(choose_labels name commits)
-    if(NOT commits STREQUAL latest)
-        set(labels all history nightly PARENT_SCOPE)
-    elseif(name MATCHES "_(answers|rollback|upgrade_.*|joins)$")
-        set(labels all history always PARENT_SCOPE)
-    else()
-        set(labels all history PARENT_SCOPE)
-    endif()
-endfunction()
-
-# add_mixed_test(NAME RELEASES commit... COMMAND script [argument...]) registers a script that runs
-# today's program beside those of releases, which it finds in RELEASED, RELEASED_2 and so on.
-function(add_mixed_test name)
-    cmake_parse_arguments(PARSE_ARGV 1 test "" "" "RELEASES;COMMAND")
-    set(variable RELEASED)
-    set(number 1)
-    foreach(commit ${test_RELEASES})
-        list(APPEND variables ${variable}=${programs}/${commit}/fedcat)
-        math(EXPR number "${number} + 1")
-        set(variable RELEASED_${number})
-    endforeach()
-    choose_labels(${name} "${test_RELEASES}")
-    list(POP_FRONT test_COMMAND script)
-    fc_add_script(${name} ${script} ARGUMENTS ${test_COMMAND} LABELS ${labels} NEEDS skew withholding_hub
-                  ENVIRONMENT ${variables} SKEW=$<TARGET_FILE:skew>
-                              WITHHOLDING_HUB=$<TARGET_FILE:withholding_hub>)
-    set_tests_properties(${name} PROPERTIES FIXTURES_REQUIRED "${test_RELEASES}")
-endfunction()
 
 # These need only the files that a release wrote.
-foreach(commit version IN ZIP_LISTS releases versions)
-    set(name release_${commit})
-    fc_add_test(${name}_stored COMMAND ${here}/stored ${commit} NEEDS fedcat)
-    fc_add_test(${name}_interface COMMAND ${here}/interface ${commit} NEEDS fedcat fedcat-sim)
-    if(version VERSION_GREATER_EQUAL 0.3)
-        fc_add_test(${name}_state COMMAND ${here}/state ${commit} NEEDS fedcat)
+foreach(row IN LISTS rows)
+    if(NOT row MATCHES "^([0-9a-f]+) +[0-9]+\\.[0-9]+\\.[0-9]+ +([0-9a-f]+|-)$")
+        message(FATAL_ERROR "releases.txt: expected a commit, a version and a digest: ${row}")
     endif()
+    set(commit ${CMAKE_MATCH_1})
+    set(state_digest ${CMAKE_MATCH_2})
+    fc_add_test(release_${commit}_stored COMMAND ${here}/stored ${commit} NEEDS fedcat)
+    if(NOT state_digest STREQUAL "-")
+        fc_add_test(release_${commit}_state COMMAND ${here}/state ${commit} NEEDS fedcat)
+    endif()
+    set(latest ${commit})
+endforeach()
+set(latest_release ${latest} PARENT_SCOPE)
+fc_add_test(release_${latest}_interface COMMAND ${here}/interface ${latest} NEEDS fedcat fedcat-sim)
+
+# Sets `script` to the upgrade test of this name, which is in upgrade/ or else an end-to-end test.
+function(find_upgrade_script name)
+    set(script ${here}/upgrade/${name})
+    if(NOT EXISTS ${script})
+        file(GLOB script ${e2e}/*/test_${name}.sh)
+    endif()
+    set(script ${script} PARENT_SCOPE)
+endfunction()
+
+file(GLOB fixtures CONFIGURE_DEPENDS fixtures/*/*.tar.xz)
+if(FEDCAT_SANITIZE) # these preload a library, which AddressSanitizer does not allow
+    set(fixtures "")
+endif()
+foreach(fixture IN LISTS fixtures)
+    string(REGEX MATCH "([0-9a-f]+)/([a-z_]+)\\.tar\\.xz$" _ ${fixture})
+    set(name release_${CMAKE_MATCH_1}_upgrade_${CMAKE_MATCH_2})
+    find_upgrade_script(${CMAKE_MATCH_2})
+    fc_add_script(${name} ${script} LABELS all always NEEDS skew
+                  ENVIRONMENT FIXTURE=${fixture} SKEW=$<TARGET_FILE:skew>)
 endforeach()
 
-# These need its program.
-foreach(commit version IN ZIP_LISTS releases versions)
-    set(name release_${commit})
-    set(packages "")
-    if(version VERSION_LESS 0.3)
-        set(packages history)
-    endif()
-    set(options "")
-    if(commit STREQUAL latest)
-        # Its instructions are counted too. Another linker alone would change them by up to 3 %.
-        set(options --optimised --with-simulator ENVIRONMENT "LDFLAGS=${CMAKE_EXE_LINKER_FLAGS}")
-    endif()
-    choose_labels(${name}_build ${commit})
-    fc_add_test(${name}_build COMMAND ${here}/build ${commit} ${programs}/${commit}/fedcat ${options}
-                LABELS ${labels} PACKAGES ${packages})
-    set_tests_properties(${name}_build PROPERTIES FIXTURES_SETUP ${commit})
-
-    set(mixed RELEASES ${commit} COMMAND)
-    add_mixed_test(${name}_answers ${mixed} ${here}/answers)
-    add_mixed_test(${name}_rollback ${mixed} ${here}/rollback)
-    add_mixed_test(${name}_founds ${mixed} ${here}/together old)
-    add_mixed_test(${name}_joins ${mixed} ${here}/together new)
-    add_mixed_test(${name}_hub ${mixed} ${here}/hubs old)
-    add_mixed_test(${name}_providers ${mixed} ${here}/hubs new)
-    add_mixed_test(${name}_runbook ${mixed} ${here}/../runbooks/rollback)
-    foreach(script private blocks blocks_lasting ruleset clock verdicts erase)
-        file(GLOB path ${e2e}/*/test_${script}.sh)
-        add_mixed_test(${name}_${script} ${mixed} ${path})
-    endforeach()
-    if(version VERSION_LESS 0.3) # these only carry restricted offers
-        add_mixed_test(${name}_restricted ${mixed} ${here}/restricted)
-    else()
-        add_mixed_test(${name}_restricted ${mixed} ${here}/groups)
-        add_mixed_test(${name}_contacts ${mixed} ${e2e}/governance/test_contacts.sh)
-        add_mixed_test(${name}_restore ${mixed} ${e2e}/operations/test_restore_machine.sh)
-        add_mixed_test(${name}_takeover ${mixed} ${e2e}/operations/test_takeover.sh)
-        add_mixed_test(${name}_robustness ${mixed} ${here}/../robustness/mixed)
-    endif()
-    if(version VERSION_GREATER_EQUAL 0.4) # stored data that the release's files lack
-        foreach(script administrators buyer_filters contacts harvests replaced_key)
-            add_mixed_test(${name}_upgrade_${script} ${mixed} ${here}/upgrade/${script})
-        endforeach()
-        foreach(script unsigned_records retired_keys settling imposed_keys claimed_node
-                proof_receipts)
-            add_mixed_test(${name}_${script} ${mixed} ${e2e}/governance/test_${script}.sh)
-        endforeach()
-        add_mixed_test(${name}_upgrade_sheet ${mixed} ${e2e}/ingest/test_sheet_old_export.sh)
-        add_mixed_test(${name}_upgrade_services ${mixed} ${e2e}/ingest/test_sheet_old_services.sh)
-    endif()
-    if(version VERSION_GREATER_EQUAL 0.6)
-        add_mixed_test(${name}_upgrade_price_columns ${mixed}
-                       ${e2e}/ingest/test_sheet_price_columns.sh)
-        add_mixed_test(${name}_pin_order ${mixed} ${e2e}/governance/test_pin_order.sh)
-        foreach(script mirrors price_lists shipped_mappings)
-            add_mixed_test(${name}_upgrade_${script} ${mixed} ${here}/upgrade/${script})
-        endforeach()
-    endif()
-    if(version VERSION_GREATER_EQUAL 0.5)
-        foreach(script attestations pins receipts there_and_back)
-            add_mixed_test(${name}_upgrade_${script} ${mixed} ${here}/upgrade/${script})
-        endforeach()
-        add_mixed_test(${name}_attestations ${mixed} ${here}/attestations)
-        foreach(script clock_jump clone future_head healing large_changes levels mirrors move_applications
-                move_copies price_lists prices repair_rollback sizes snapshot submit_to withholding_hubs)
-            file(GLOB path ${e2e}/*/test_${script}.sh)
-            add_mixed_test(${name}_${script} ${mixed} ${path})
-        endforeach()
-    else() # these need a node that accepts records which 0.5 refuses
-        add_mixed_test(${name}_issuers ${mixed} ${here}/issuers)
-        if(version VERSION_GREATER_EQUAL 0.4)
-            add_mixed_test(${name}_refused_records ${mixed} ${here}/refused_records)
-        endif()
-    endif()
-endforeach()
+# The rest need the latest release's program. It is optimised because its instructions are counted,
+# and another linker alone would change them by up to 3 %.
+set(program ${PROJECT_BINARY_DIR}/released/${latest}/fedcat)
+fc_add_test(release_${latest}_build LABELS all history
+            COMMAND ${here}/build ${latest} ${program} --optimised --with-simulator
+            ENVIRONMENT "LDFLAGS=${CMAKE_EXE_LINKER_FLAGS}")
+set_tests_properties(release_${latest}_build PROPERTIES FIXTURES_SETUP ${latest})
 
 fc_add_test(instructions LABELS all history always NEEDS fedcat fedcat-sim PACKAGES valgrind
-            COMMAND ${here}/../instructions/run ${latest} ${programs}/${latest}/fedcat
-                    $<TARGET_FILE:fedcat>)
+            COMMAND ${here}/../instructions/run ${latest} ${program} $<TARGET_FILE:fedcat>)
 set_tests_properties(instructions PROPERTIES FIXTURES_REQUIRED ${latest})
 
-set(life ${e2e}/sync/test_federation_life.sh)
-add_mixed_test(release_${latest}_federation_life RELEASES ${latest} COMMAND ${life})
-add_mixed_test(release_federation_life RELEASES ${releases} COMMAND ${life})
-add_mixed_test(release_three_versions RELEASES dc251d5 3f56db3 COMMAND ${here}/together new)
-add_mixed_test(release_1e6be05_robustness_fails RELEASES 1e6be05
-               COMMAND ${here}/../robustness/finds_faults)
+# add_mixed_test(NAME SCRIPT [ARGUMENTS argument...] [LABELS label...]) registers a script that finds
+# that program in RELEASED.
+function(add_mixed_test name script)
+    cmake_parse_arguments(PARSE_ARGV 2 test "" "" "ARGUMENTS;LABELS")
+    fc_add_script(release_${latest}_${name} ${script} ARGUMENTS ${test_ARGUMENTS}
+                  LABELS all history ${test_LABELS} NEEDS skew
+                  ENVIRONMENT RELEASED=${program} SKEW=$<TARGET_FILE:skew>)
+    set_tests_properties(release_${latest}_${name} PROPERTIES FIXTURES_REQUIRED ${latest})
+endfunction()
+
+add_mixed_test(answers answers LABELS always)
+foreach(name administrators attestations buyer_filters contacts deferred_batch harvests mirrors
+        move pins price_lists receipts replaced_key sheet_old_export sheet_old_services
+        sheet_price_columns)
+    find_upgrade_script(${name})
+    add_mixed_test(upgrade_${name} ${script})
+endforeach()
+
+# The rolling upgrade: federations of both programs.
+add_mixed_test(founds together ARGUMENTS old LABELS always)
+add_mixed_test(joins together ARGUMENTS new LABELS always)
+add_mixed_test(hub hubs ARGUMENTS old)
+add_mixed_test(providers hubs ARGUMENTS new)
+add_mixed_test(restricted groups)
+add_mixed_test(attestations attestations)
+add_mixed_test(runbook ../runbooks/upgrade)
+add_mixed_test(robustness ../robustness/mixed)
+foreach(name blocks contacts federation_life healing large_changes private retired_keys ruleset)
+    file(GLOB script ${e2e}/*/test_${name}.sh)
+    add_mixed_test(${name} ${script})
+endforeach()

@@ -96,9 +96,8 @@ def plan_fixed_part(tests: list[Test]) -> Plan:
 
 
 def may_be_added(test: Test) -> bool:
-    """CI builds no release but the latest, and has run the README's first command already."""
-    needs_older_release = "history" in test.labels and "nightly" in test.labels
-    return not needs_older_release and "readme" not in test.labels
+    """CI has run the README's first command already."""
+    return "readme" not in test.labels
 
 
 class Planner:

@@ -44,15 +44,15 @@ def read_options() -> argparse.Namespace:
                         help="also the long tests, lint, sanitizers, browsers, other servers, the "
                         "packages and the latest release")
     parser.add_argument("--nightly", action="store_true",
-                        help="--all with each script in both builds, the programs of all releases, "
-                        "booted machines, more simulator seeds, a million entries, and Debian 13")
+                        help="--all with each script in both builds, booted machines, "
+                        "more simulator seeds, a million entries, and Debian 13")
     parser.add_argument("--sanitize", dest="build", action="store_const", const=ADDRESSES,
                         help="only the build with AddressSanitizer and UndefinedBehaviorSanitizer")
     parser.add_argument("--threads", dest="build", action="store_const", const=THREADS,
                         help="only the build with ThreadSanitizer")
     parser.add_argument("--without", metavar="LABEL", action="append", default=[],
                         help="leave out tests with this label (tests/add_test.cmake); 'history' "
-                        "builds earlier releases")
+                        "builds the latest release")
     parser.add_argument("--jitter", metavar="MS", type=int, default=0,
                         help="pause fedcat at random for up to this long, to expose races")
     parser.add_argument("--list", action="store_true", help="print the names, and run nothing")

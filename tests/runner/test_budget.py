@@ -111,10 +111,9 @@ class Budget(Project):
         self.assertEqual(len(self.added() & {"one", "two"}), 1)
 
     def test_a_nightly_test_needs_a_row_and_must_fit(self) -> None:
-        self.add("older_release", "true", 'LABELS "all;history;nightly"')
         self.add("demo", "true", 'LABELS "all;readme"')
         self.assertEqual(self.added(), set())
-        costs = {"race [ThreadSanitizer]": 1.0, "older_release": 1, "demo": 1}
+        costs = {"race [ThreadSanitizer]": 1.0, "demo": 1}
         self.set_costs(costs)
         self.assertEqual(self.added(), {"race [ThreadSanitizer]"})
         self.set_costs(costs, seconds=DURATION_MAX_S + 1)

@@ -23,22 +23,14 @@ const source = JSON.parse(readFileSync(sourcePath, "utf8"));
 const isCurrent = JSON.stringify(served(source)) === JSON.stringify(description);
 if (!isCurrent) faults.push("the node does not serve what openapi.json says; build it first");
 const examples = new Examples(served(source));
-// The descriptions of the releases, by commit. Each lists what was dropped since because it was wrong.
-// /v1/changes still streams on request (client.mjs), but the stream is described at /v1/changes/stream.
-const stream = "get /v1/changes, 200: has no text/event-stream";
-const corrected = {
-  dc251d5: ["put /xfsc/assets/{asset}: has no status 404", stream], // as XFSC's own, it makes what is not there
-  "3f56db3": [stream],
-};
+// Only the latest release's description is promised. Its commit begins the last row of the list.
+const listed = readFileSync(new URL("../../release/releases.txt", import.meta.url), "utf8");
+const commit = listed.trim().split("\n").at(-1).split(" ")[0];
 const releasedFolder = process.env.RELEASED_FILES;
-const releases = releasedFolder
-  ? readdirSync(releasedFolder).filter((name) => /^[0-9a-f]{7,}$/.test(name))
-    .map((commit) => [commit, JSON.parse(readFileSync(`${releasedFolder}/${commit}/openapi.json`))])
-  : [];
-for (const [commit, then] of releases) {
+const then = releasedFolder && JSON.parse(readFileSync(`${releasedFolder}/${commit}/openapi.json`));
+if (then) {
   ajv.addSchema(lenient(then), `release-${commit}`);
-  const missing = new Released(then, description, commit).descriptions();
-  faults.push(...missing.filter((fault) => !corrected[commit]?.some((it) => fault.startsWith(it))));
+  faults.push(...new Released(then, description, commit).descriptions());
 }
 const escape = (part) => encodeURIComponent(part.replaceAll("~", "~0").replaceAll("/", "~1"));
 
@@ -382,7 +374,7 @@ function check(path, method, answer, bytes) {
   const unnamed = new Set(undeclared(description, [known.content[fits].schema], JSON.parse(bytes)));
   if (unnamed.size && path !== "/v1/records/{hash}") // a record's members depend on its type
     faults.push(`${place}: the schema does not name ${[...unnamed].join(", ")}`);
-  for (const [commit, then] of releases)
+  if (then)
     holds(`${place}, as released in ${commit}`, `release-${commit}`, then, [path, method, status, fits], bytes);
 }
 

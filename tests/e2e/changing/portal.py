@@ -33,6 +33,7 @@ class Portal:
 
     path = "/"  # of the source
     query = ""
+    port = 0  # any free one
     page_size = 4
     addresses = "exact"  # a record's own address: "exact", "always 404" or "always 200"
 
@@ -43,7 +44,7 @@ class Portal:
         self.log = []  # (hour, identifier, whether it exists afterwards)
         self.requests = []
         self.disturb = lambda request, answer: answer()
-        self.server = HTTPServer(("127.0.0.1", 0), Handler)
+        self.server = HTTPServer(("127.0.0.1", self.port), Handler)
         self.server.portal = self
         self.url = f"http://127.0.0.1:{self.server.server_port}"
         for _ in range(count):

@@ -1,12 +1,7 @@
 #!/bin/bash
-# Blocked keys and sections of the rules. With RELEASED, the node "old" and one governor run the
-# program of that release.
+# Blocked keys and sections of the rules.
 . "$(dirname "$0")/../lib.sh"
 
-other=${RELEASED:-$FEDCAT}
-[ -x "$other" ] || skip "there is no $RELEASED; tests/release/build makes it"
-# shellcheck disable=SC2034 # lib.sh reads it
-PROGRAM["old"]=$other
 alice=(--key "$SCRATCH/alice.key")
 bruno=(--key "$SCRATCH/bruno.key")
 both=("${alice[@]}" "${bruno[@]}" --submit --quiet --out "$SCRATCH/signed.fcr")
@@ -39,12 +34,12 @@ fc hub review "$SCRATCH/b.fcr" "${alice[@]}" >"$SCRATCH/said" 2>&1 </dev/null
 said "entry: $o/b"
 fc hub cosign "$SCRATCH/b.fcr" "${alice[@]}" --submit >/dev/null 2>"$SCRATCH/said"
 said "first text"
-"$other" cosign "$SCRATCH/a.fcr" "${bruno[@]}" --records "$SCRATCH/charter.fcr" \
+"${RELEASED:-$FEDCAT}" cosign "$SCRATCH/a.fcr" "${bruno[@]}" --records "$SCRATCH/charter.fcr" \
     --home "$SCRATCH/desk" >/dev/null 2>"$SCRATCH/said"
 said "block this key"
 fc old submit "$SCRATCH/a.fcr" --quiet
 for node in hub shop; do eventually 60 blocks_are $node "$o/a $o/b"; done
-released_before 0.3 || eventually 60 blocks_are old "$o/a $o/b"
+eventually 60 blocks_are old "$o/a $o/b"
 eventually 60 withheld old $o/a
 [ "$(fc hub show "$SCRATCH/a.fcr" --json | jq -r '.[0].reason')" = "court order" ]
 
@@ -113,7 +108,7 @@ fc shop import --quiet "$SCRATCH/tiles.ttl" >/dev/null 2>&1
 eventually 60 same_digest hub shop
 withheld hub "$part" || fail "a new version of a part is shown"
 
-# A section outlives the feed that carried it, and a rotation by any release.
+# A section outlives the feed that carried it, and a rotation.
 seq 100000 >"$SCRATCH/terms"
 has_terms() { fc "$1" rules get terms | cmp -s - "$SCRATCH/terms"; }
 entries() { fc hub digest --json | jq .entries; }
@@ -124,7 +119,7 @@ carriers=$(($(entries) - before))
 [ $carriers = 4 ]
 [ "$(fc hub list -p "Operator of hub" --json | wc -l)" = "$listed" ]
 eventually 60 has_terms shop
-released_before 0.3 || eventually 60 has_terms old
+eventually 60 has_terms old
 key=$(fc hub history "Operator of hub" --json | grep -o 'urn:fedcat:rules:[^"]*' | sed -n 1p)
 fc hub delete "$key" --quiet >/dev/null
 carried() { # two nodes may step in at once, and get then wants to know whose entry is meant

@@ -1,10 +1,7 @@
 #!/bin/bash
-# A block holds against a provider on the program of RELEASED, applies to that node once it is
-# upgraded, and is offered again if a rotation drops it.
+# A block covers new versions, outlasts a restart, and is offered again if a rotation drops it.
 . "$(dirname "$0")/../lib.sh"
 
-PROGRAM["shop"]=${RELEASED:-$FEDCAT}
-[ -x "${PROGRAM[shop]}" ] || skip "there is no $RELEASED; tests/release/build makes it"
 both=(--key "$SCRATCH/alice.key" --key "$SCRATCH/bruno.key" --quiet)
 key=https://offers.example/a
 withheld() { [[ $(fc "$1" get $key 2>&1 >/dev/null) = *"taken down"* ]]; }
@@ -25,7 +22,6 @@ put second
 withheld hub || fail "a new version is shown"
 
 stop shop
-unset "PROGRAM[shop]"
 start shop
 eventually 60 withheld shop
 

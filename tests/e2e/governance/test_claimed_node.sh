@@ -1,6 +1,6 @@
 #!/bin/bash
 # A member claims another's second node, first without an endpoint and then with dead ones. The node
-# stays reachable, and both members are named. With RELEASED, a released node goes on syncing.
+# stays reachable, and both members are named.
 . "$(dirname "$0")/../lib.sh"
 . "$(dirname "$0")/../governance.sh"
 

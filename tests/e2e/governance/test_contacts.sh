@@ -1,6 +1,6 @@
 #!/bin/bash
 # An applicant's contact reaches the governors' nodes and nothing else, and goes with the pending
-# item. RELEASED: the program of a third governor's node. Before 0.4, it takes only the application.
+# item.
 . "$(dirname "$0")/../lib.sh"
 
 page_of() { sed -n "s|^  listen: '\(.*\)'|http://\1|p" "$SCRATCH/$1/fedcat.yaml"; }
@@ -17,8 +17,6 @@ apply() { # NAME CONTACT
 contact='{"person": "Zofia Łęcka", "email": "Zofia@example.org", "register": "PL Zofia 1",
           "message": "Ask for \"Zofia\".\r\nThank you \u202e!", "node": "'$(printf '%064d' 0)'"}'
 
-# shellcheck disable=SC2034 # lib.sh reads it
-PROGRAM["old"]=${RELEASED:-$FEDCAT}
 found host one two old
 stop host
 sed -i 's/^http:.*/&\n  sign_in: {apply: true}/' "$SCRATCH/host/fedcat.yaml"
@@ -48,11 +46,7 @@ eventually 60 shows one '.items[0].contact | .person == "Zofia Łęcka" and .ope
     and .message == "Ask for \"Zofia\".\r\nThank you \u202e!"'
 fc one review | grep -x '      message: Ask for "Zofia". Thank you !' >/dev/null
 eventually 60 shows old '.items[0].record.name == "Laka"'
-if released_before 0.4; then
-    forgot old
-else
-    eventually 60 shows old '.items[0].contact.person == "Zofia Łęcka"'
-fi
+eventually 60 shows old '.items[0].contact.person == "Zofia Łęcka"'
 
 # Whoever sends the application again cannot replace its contact.
 fc one applications save "$(fc one applications | cut -c1-12)" -o "$SCRATCH/laka.app"

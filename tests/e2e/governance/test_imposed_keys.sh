@@ -1,7 +1,6 @@
 #!/bin/bash
 # Governors give a member a key of their own. Every node marks it, restricted offers wait for their
-# provider, and the owner signs nothing on top of it unasked. With RELEASED, a released node accepts
-# the same heads.
+# provider, and the owner signs nothing on top of it unasked.
 # shellcheck disable=SC2154 # governance.sh sets the keys and hashes
 . "$(dirname "$0")/../lib.sh"
 . "$(dirname "$0")/../governance.sh"

@@ -1,6 +1,5 @@
 #!/bin/bash
 # A query for a level finds only that level, whether a register attests it or an offer claims it.
-# With RELEASED, a node of that release takes each row for its scheme's family.
 # shellcheck disable=SC2154 # labels.sh sets the governors
 . "$(dirname "$0")/../lib.sh"
 # shellcheck source=tests/e2e/labels.sh
@@ -9,8 +8,6 @@ schemes=("fedramp|FedRAMP Low|FedRAMP High" "acn|ACN QC1|ACN QC4" "c5|C5 Type 1|
     "eu-cloud-coc|EU Cloud CoC Level 1|EU Cloud CoC Level 3"
     "secnumcloud|SecNumCloud 3.1|SecNumCloud 4")
 
-# shellcheck disable=SC2034 # lib.sh runs it
-PROGRAM=([old]=${RELEASED:-$FEDCAT})
 found office old
 start old
 echo holder,scheme,status,offers,number >register.csv

@@ -1,6 +1,6 @@
 #!/bin/bash
 # The applications of members who move: who is admitted in bulk, and that a certificate never loses
-# its recovery on the way. With RELEASED, a governor's node runs that release.
+# its recovery on the way.
 # shellcheck disable=SC2154 # the sourced files set these variables
 . "$(dirname "$0")/../lib.sh"
 . "$(dirname "$0")/../moving.sh"
@@ -29,8 +29,6 @@ start new-one
 eventually 60 has_endpoint new-one
 url=$(page new-one)
 
-# shellcheck disable=SC2034 # lib.sh runs it
-PROGRAM[desk]=${RELEASED:-$FEDCAT}
 fc desk join "$url" --federation "$new_id" --name Desk --country DE --url https://desk.example \
     --listen 'tcp://127.0.0.1:*' >out 2>&1 || fail "$(cat out)"
 runs 0 new-one review --continuing one --key ./nora.key --key ./olaf.key --yes
@@ -39,20 +37,14 @@ runs 0 new-one review --key ./nora.key --key ./olaf.key --yes
 start desk
 eventually 60 is_member desk Desk
 
-if [ -n "${RELEASED:-}" ]; then
-    moves 0 two "$(page desk)" one --recovery two.keys
-    said "send .*application.fcr to a governor"
-    runs 0 desk review new-two/application.fcr --key ./nora.key --key ./olaf.key --yes
-else
-    # The application is forwarded, and each governor signs on a node of their own.
-    stop desk
-    printf 'governance:\n  forward_to: ["%s"]\n' "$url" >>desk/fedcat.yaml
-    start desk
-    moves 0 two "$(page desk)" one --recovery two.keys
-    becomes 1 pending new-one
-    runs 0 new-one review --continuing one --key ./olaf.key --yes
-    runs 0 desk review --continuing one --key ./nora.key --yes
-fi
+# The application is forwarded, and each governor signs on a node of their own.
+stop desk
+printf 'governance:\n  forward_to: ["%s"]\n' "$url" >>desk/fedcat.yaml
+start desk
+moves 0 two "$(page desk)" one --recovery two.keys
+becomes 1 pending new-one
+runs 0 new-one review --continuing one --key ./olaf.key --yes
+runs 0 desk review --continuing one --key ./nora.key --yes
 for node in new-one desk; do eventually 60 has_recovered $node two; done
 
 # The home that it has moved from was another member's, which cannot have its sources.

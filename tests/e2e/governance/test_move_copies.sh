@@ -1,6 +1,5 @@
 #!/bin/bash
-# What `fedcat move` copies when it is interrupted, refused or given less than it needs. With
-# RELEASED, that release has written the old home.
+# What `fedcat move` copies when it is interrupted, refused or given less than it needs.
 # shellcheck disable=SC2154 # the sourced files set these variables
 . "$(dirname "$0")/../lib.sh"
 . "$(dirname "$0")/../moving.sh"
@@ -19,8 +18,6 @@ for n in range(1500):
 END
 }
 
-# shellcheck disable=SC2034 # lib.sh runs it
-PROGRAM["shop"]=${RELEASED:-$FEDCAT}
 found shop
 host_tenant shop
 stop shop

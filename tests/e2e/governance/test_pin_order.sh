@@ -56,12 +56,10 @@ sign_next
 [ "$(birch hub .feed_key)" = "$chosen" ] || fail "the admission has another key"
 reaches hub old
 expect 4 birch old .name
-if ! released_before 0.7; then
-    eventually 60 reports_gap
-    stop old
-    reports_gap || fail "the stopped node does not report the missing member"
-    start old
-fi
+eventually 60 reports_gap
+stop old
+reports_gap || fail "the stopped node does not report the missing member"
+start old
 
 sign_next
 said "first certificate. It changes no key"
@@ -73,11 +71,5 @@ birch hub ".feed_key == \"$chosen\" and .imposed_keys == null"
 offer docs birch
 fc hub publish docs/birch.json --as birch.example
 eventually 60 fc old get https://offers.example/birch
-
-# Releases up to 0.6 do not hold the recovery, so they cannot tell that the owner chose the key.
-if released_before 0.7; then
-    birch old '.imposed_keys != null'
-else
-    eventually 60 birch old '.imposed_keys == null'
-    eventually 60 same_digest hub old
-fi
+eventually 60 birch old '.imposed_keys == null'
+eventually 60 same_digest hub old

@@ -1,6 +1,5 @@
 #!/bin/bash
-# Proofs with other members' receipts, and against today's governance. With RELEASED, that release
-# must accept the new proofs. From 0.5 on, its node also gives receipts and collects them.
+# Proofs with other members' receipts, and against today's governance.
 # shellcheck disable=SC2154 # governance.sh sets them
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -10,7 +9,7 @@ forger=$(realpath "$(dirname "$0")/../forge_proof.py")
 # shellcheck source=tests/e2e/governance.sh
 . "$(dirname "$0")/../governance.sh"
 
-nodes=(hub shop witness ${RELEASED:+old})
+nodes=(hub shop witness)
 found "${nodes[@]}"
 for node in "${nodes[@]:1}"; do start "$node"; done
 federation=$(fc hub status --json | jq -r .federation)
@@ -55,18 +54,6 @@ said "cannot be reached"
 passes some.proof --witness "$witness"
 expect 1 prove -o none.proof --ask "$(page shop)"
 [ ! -e none.proof ] || fail "a proof without the receipts was written"
-if released_before 0.5; then
-    fc old check-proof seen.proof --federation "$federation" >/dev/null
-    expect 1 prove -o none.proof --ask "$(page old)"
-    said "earlier release"
-elif [ -n "${RELEASED:-}" ]; then
-    fc old check-proof seen.proof --federation "$federation" --witness "$witness" >/dev/null
-    eventually 60 answers 200 old /v1/participants
-    prove -o from-old.proof --ask "$(page old)"
-    passes from-old.proof --witness "$(member hub old .participant)"
-    fc old prove "$key" --ask "$(page witness)" -o by-old.proof --quiet
-    passes by-old.proof --witness "$witness"
-fi
 
 # -- a member's forgery
 forge seen.proof shop/keys/feed-operator.key 900 >forged.proof

@@ -1,6 +1,5 @@
 #!/bin/bash
-# Once a charter is pinned, the keys that it retired can block nothing and close nothing. With
-# RELEASED, a released neighbour follows the decisions of the governors all the same.
+# Once a charter is pinned, the keys that it retired can block nothing and close nothing.
 # shellcheck disable=SC2154 # governance.sh sets the keys and hashes
 . "$(dirname "$0")/../lib.sh"
 . "$(dirname "$0")/../governance.sh"
@@ -53,16 +52,10 @@ member hub shop '.stray_entries == 2' >/dev/null || fail "a rule that does not c
 
 # The highest serial neither closes a public node nor blocks the rule.
 late rule section=private data=on serial=$highest
-for node in hub shop; do
+for node in hub shop old; do
     eventually 60 warns $node privacy_rule
     answers 200 $node /v1/search || fail "a retired key closed $node"
 done
-if ! released_before 0.5; then
-    eventually 60 warns old privacy_rule
-    answers 200 old /v1/search || fail "a retired key closed old"
-elif ! released_before 0.3; then
-    eventually 60 answers 401 old /v1/search
-fi
 decide rules private on
 eventually 60 answers 401 shop /v1/search
 decide rules private off

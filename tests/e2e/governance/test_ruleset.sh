@@ -1,12 +1,7 @@
 #!/bin/bash
 # A rule set from draft to use: two governors on two nodes, strict publishing, the API and XFSC.
-# With RELEASED, the node "old" runs the program of that release.
 . "$(dirname "$0")/../lib.sh"
 
-other=${RELEASED:-$FEDCAT}
-[ -x "$other" ] || skip "there is no $RELEASED; tests/release/build makes it"
-# shellcheck disable=SC2034 # lib.sh reads it
-PROGRAM["old"]=$other
 cd "$SCRATCH" || exit
 alice=(--key ./alice.key)
 bruno=(--key ./bruno.key)
@@ -98,10 +93,8 @@ cmp exported/shapes.ttl shapes.ttl
 judges() { # NODE VERDICT KEY
     fc "$1" search "conforms:$2" --json | jq -e --arg key "$3" '[.hits[].key] == [$key]'
 }
-if ! released_before 0.3; then
-    eventually 60 judges old yes urn:good
-    eventually 60 judges old no urn:bad
-fi
+eventually 60 judges old yes urn:good
+eventually 60 judges old no urn:bad
 
 # Publishing.
 fails 5 "dct:title is missing" fc two publish --strict worse.json

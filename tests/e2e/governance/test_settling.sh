@@ -1,7 +1,6 @@
 #!/bin/bash
-# Nodes pin a charter by themselves. Newcomers and restored nodes get the charters, but no
-# member chooses their governors. With RELEASED, that release joins with today's bootstrap file,
-# and from 0.5 on pins the charter in it.
+# Nodes pin a charter by themselves. Newcomers and restored nodes get the charters, but no member
+# chooses their governors.
 # shellcheck disable=SC2154 # governance.sh sets the keys and hashes
 . "$(dirname "$0")/../lib.sh"
 . "$(dirname "$0")/../governance.sh"
@@ -42,17 +41,11 @@ fc hub bootstrap -o settled.json >/dev/null 2>&1
 newcomer unsure settled.json
 said "^ *$genuine"
 status_has unsure '.governance.settled_version == 1'
-# shellcheck disable=SC2034 # lib.sh reads it
-released_before 0.5 || PROGRAM["sure"]=${RELEASED:-$FEDCAT}
 newcomer sure settled.json --charter "$genuine"
 applicant=(--federation "$federation" --name Applicant --country FR --url https://applicant.example --address none)
 refused 5 "follows the charter $genuine" fc applicant join "$(page old)" "${applicant[@]}" --charter "${genuine//[0-9]/0}"
 fc applicant join "$(page old)" "${applicant[@]}" >out 2>&1 # a member that has not settled it
 said "^ *$genuine"
-if [ -n "${RELEASED:-}" ]; then
-    "$RELEASED" init --home released >/dev/null 2>&1
-    "$RELEASED" join settled.json --home released >out 2>&1 || fail "$(cat out)"
-fi
 
 # A member's file that shows only the rival chooses nothing.
 rivals 1 >rival.fcr

@@ -1,7 +1,5 @@
 #!/bin/bash
-# A stranger cannot store text on a node, as a carry list or as signatures on others' records. With
-# RELEASED, a neighbour runs that release. Before 0.5 it does store the text; that holds up nobody,
-# and an upgrade removes it.
+# A stranger cannot store text on a node, as a carry list or as signatures on others' records.
 # shellcheck disable=SC2154 # governance.sh sets the keys and hashes
 . "$(dirname "$0")/../lib.sh"
 . "$(dirname "$0")/../governance.sh"
@@ -27,7 +25,7 @@ post hub list.fcr
 post old list.fcr
 post old padded.fcr
 reaches old hub shop
-for node in hub shop; do
+for node in hub shop old; do
     eventually 60 holds $node takedown 1
     is_clean $node || fail "$node serves a stranger's text"
     ! grep -qra "$text" $node || fail "$node stores a stranger's text"
@@ -42,24 +40,10 @@ done
 retire_governors shop old
 reaches shop hub old
 
-# Programs written for earlier releases post a list before its charter.
+# A client may post a list before its charter.
 fc hub charter rotate --name Renamed "${later_governors[@]}" -o third.fcr >/dev/null 2>&1
 by_hand carry --like third.fcr >first.fcr
 by_hand charter --like third.fcr "${later_governors[@]}" >second.fcr
 post hub first.fcr
 post hub second.fcr
 eventually 60 follows shop "$(hash_in second.fcr)"
-
-if released_before 0.5; then
-    ! is_clean old || fail "the release was expected to store the text"
-fi
-if [ -n "${RELEASED:-}" ]; then
-    stop old
-    unset 'PROGRAM[old]'
-    start old
-fi
-is_clean old || fail "the text outlasts an upgrade"
-fc old verify >/dev/null
-fc old erase >/dev/null 2>&1
-! grep -qra "$text" old/store* || fail "the text outlasts an erasure"
-reaches old hub

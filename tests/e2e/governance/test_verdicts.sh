@@ -1,12 +1,10 @@
 #!/bin/bash
 # Verdicts under the federation's rules: on three unlike nodes, in searches, reports and pages, and
-# through what happens to a store. With RELEASED, that program writes to one store in between.
+# through what happens to a store.
 . "$(dirname "$0")/../lib.sh"
 here=$(cd "$(dirname "$0")/.." && pwd)
 cd "$SCRATCH" || exit
 
-other=${RELEASED:-$FEDCAT}
-[ -x "$other" ] || skip "there is no $RELEASED; tests/release/build makes it"
 o=https://data.example
 
 dataset() { # NAME MEMBERS
@@ -147,7 +145,7 @@ says 'example: https://stadt.example/set/' fc one violations --source town
 says 'Entries affected: 3' curl -fsS "$(url one)/sources/town"
 refused 4 'no such source' fc one violations --source none
 
-# A rebuilt index, an erasure, and a store that was written without a node, or by a release.
+# A rebuilt index, an erasure, and a store that was written without a node.
 all='1:no 2:no 3:no bare3:no bare:unchecked good:no nodesc:no untitled:no'
 fc one reindex >/dev/null 2>&1
 eventually 60 has one "$all"
@@ -155,12 +153,7 @@ fc one erase >/dev/null 2>&1
 has one "$all" || fail "erasure changed verdicts: $(verdicts one)"
 fc one verify >/dev/null
 stop one
-mv one/fedcat.yaml settings.yaml # the first release does not know all of its keys
-sed "/^http:/,\$d" settings.yaml >one/fedcat.yaml
-PROGRAM["one"]=$other
 put one good "$good"',"dct:creator":"Town"'
-unset 'PROGRAM[one]'
-mv settings.yaml one/fedcat.yaml
 says 'the node checks the others when it starts' fc one status
 is "$(fc one search conforms:yes --json 2>/dev/null | jq -c '[.hits[].key, .pending_verdicts]')" "[\"$o/good\",0]"
 fc one verify >/dev/null

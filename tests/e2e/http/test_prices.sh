@@ -1,6 +1,5 @@
 #!/bin/bash
 # No trick or accident makes an offer look cheaper, and every interface shows a price's conditions.
-# With RELEASED, the offers are published on a node of that release.
 # shellcheck disable=SC2154 # cloud_offers.sh sets $cloud
 . "$(dirname "$0")/../lib.sh"
 # shellcheck source=tests/e2e/cloud_offers.sh
@@ -9,8 +8,6 @@ python3 -B "$(dirname "$0")/../priced_offers.py" >"$SCRATCH/offers.ndjson"
 cd "$SCRATCH" || exit
 said() { grep -qF -- "$1" out || fail "no \"$1\" in: $(cat out)"; }
 
-# shellcheck disable=SC2034 # lib.sh runs it
-PROGRAM=([old]=${RELEASED:-$FEDCAT})
 found solo old
 start old
 url=$(sed -n 's/.*answers at //p' solo.log | tail -n 1)
@@ -88,9 +85,3 @@ curl -s "$url/mcp" -H 'Content-Type: application/json' -H 'Accept: application/j
          "arguments": {"monthly": "4..5EUR", "sort": "monthly"}}}' >answer
 ordered_jq -c '.result.structuredContent.hits[0].monthly | [.amount, .assumes[0], (.excludes | sort)]' <answer >out
 said '[4.65,"730 hours",["0.05 EUR/GB-month (Disk)","1 EUR/TB (Traffic)"]]'
-
-# A node before 0.6 would search for the filter as text.
-if released_before 0.6; then
-    ! "$FEDCAT" search --home old 'monthly:<5' >out 2>&1 || fail "$(cat out)"
-    said 'release'
-fi

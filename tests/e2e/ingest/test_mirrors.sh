@@ -1,6 +1,5 @@
 #!/bin/bash
-# A member mirrors a public register. With RELEASED, a node of that release carries the rows to the
-# buyer. Before 0.6, it attests nothing by them.
+# A member mirrors a public register.
 # shellcheck disable=SC2154 # labels.sh sets e2e
 . "$(dirname "$0")/../lib.sh"
 # shellcheck source=tests/e2e/labels.sh
@@ -37,8 +36,8 @@ join() { # NAME URL TITLE...: a member that the buyer's node hosts, and its offe
 }
 without() { echo "del(.products[] | select(.id == \"$1\")) | .metadata.total_products = ${2:-5}"; }
 
-# shellcheck disable=SC2034 # lib.sh reads them
-PROGRAM=([relay]=${RELEASED:-$FEDCAT}) LEGAL=([keeper]="Cloud Observatory")
+# shellcheck disable=SC2034 # lib.sh reads it
+LEGAL=([keeper]="Cloud Observatory")
 set_clock buyer 0
 found relay keeper buyer
 start keeper
@@ -69,11 +68,7 @@ is "FedRAMP, Cloud Observatory, $site/products.json, matched_by_name" describe b
 fc buyer get --about $key >out
 said "FedRAMP · copied by Cloud Observatory"
 eventually 60 same_digest buyer relay
-if released_before 0.6; then
-    is "" hits relay provider-attested:fedramp
-else
-    becomes nimbus-govcloud hits relay attested:fedramp:high
-fi
+becomes nimbus-govcloud hits relay attested:fedramp:high
 
 # A row waits for its holder.
 join "Latecomer" https://late.example "Late Mail"

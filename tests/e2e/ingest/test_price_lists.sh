@@ -1,6 +1,5 @@
 #!/bin/bash
-# Price lists as files and as sources: nothing vanishes, and every node sees who speaks. With
-# RELEASED, that release runs the peer and tries its commands on the source.
+# Price lists as files and as sources: nothing vanishes, and every node sees who speaks.
 # shellcheck disable=SC2154 # labels.sh sets e2e
 . "$(dirname "$0")/../lib.sh"
 # shellcheck source=tests/e2e/labels.sh
@@ -12,8 +11,6 @@ python3 "$e2e/serve_documents.py" "$site" &
 PID[site]=$!
 eventually 30 test -s "$site/port"
 url=http://127.0.0.1:$(cat "$site/port")
-# shellcheck disable=SC2034 # lib.sh runs it
-PROGRAM=([peer]=${RELEASED:-$FEDCAT})
 found hub peer
 start peer
 eventually 60 fc hub reading-key new
@@ -124,18 +121,6 @@ says 3 'fedcat delete --home .*amnesic <' fc amnesic source run nimbus
 is urn:fedcat:list:nimbus:m cat amnesic/sources/nimbus/unowned
 mv whole.json "$site/first.json"
 
-if [ -n "${RELEASED:-}" ]; then
-    before=$(digest hub)
-    if released_before 0.6; then
-        "$RELEASED" source run nimbus --home hub >out 2>&1 && fail "$RELEASED has harvested the list"
-    else
-        says 0 unchanged "$RELEASED" source run nimbus --home hub
-    fi
-    "$RELEASED" source pause nimbus --home hub >/dev/null
-    fc hub source resume nimbus >/dev/null
-    says 0 unchanged fc hub source run nimbus
-    [ "$(digest hub)" = "$before" ] || fail "the released program has changed the list"
-fi
 mv hub/sources/nimbus/mapping.json saved.json
 says 2 'mapping.json is missing' fc hub source run nimbus
 mv saved.json hub/sources/nimbus/mapping.json
@@ -217,6 +202,5 @@ start hub
 eventually 60 same_digest hub peer
 node=peer
 becomes "l m m s s" ids "price:<25EUR/month"
-if released_before 0.6; then exit 0; fi
 becomes "m s" ids "list:current vcpu:2"
 [ -z "$(traces peer zyxwvut)" ] || fail "the query of the list's URL has reached the peer"

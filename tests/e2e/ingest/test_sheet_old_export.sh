@@ -1,7 +1,8 @@
 #!/bin/bash
-# An export that is imported after its offers have changed. With RELEASED, that program makes the
-# offers and the export, and today's program does the rest.
+# An export that is imported after its offers have changed.
 . "$(dirname "$0")/../lib.sh"
+# shellcheck source=tests/e2e/upgrading.sh
+. "$(dirname "$0")/../upgrading.sh"
 
 imports() { # STATUS SUMMARY ARGUMENT...
     local status=0
@@ -23,20 +24,17 @@ out.writeheader()
 out.writerows(reversed(rows))' "$@"
 }
 
-today=$FEDCAT
-FEDCAT=${RELEASED:-$FEDCAT}
-[ -x "$FEDCAT" ] || skip "there is no $FEDCAT; tests/release/build makes it"
-found solo
-cd "$SCRATCH" || exit
 url=https://town.example as=()
-colleague "urn:a,Bus stops,Old text,," "urn:b,Trees,All trees,," "urn:c,Wells,All wells,," \
-    "urn:d,Maps,Two files,$url/1,CSV" "urn:d,,,$url/2,JSON" "urn:e,Parks,All parks,,"
-fc solo export --quiet --out monday.csv
-if [ "$FEDCAT" != "$today" ]; then
-    stop solo
-    FEDCAT=$today
-    start solo
-fi
+
+store() {
+    found solo
+    colleague "urn:a,Bus stops,Old text,," "urn:b,Trees,All trees,," "urn:c,Wells,All wells,," \
+        "urn:d,Maps,Two files,$url/1,CSV" "urn:d,,,$url/2,JSON" "urn:e,Parks,All parks,,"
+    fc solo export --quiet --out monday.csv
+}
+
+upgrade_after store
+start solo
 head -n 1 monday.csv | grep -q ',Currency,Export token' || fail "$(head -n 1 monday.csv)"
 imports 0 '5 unchanged' --strict monday.csv
 

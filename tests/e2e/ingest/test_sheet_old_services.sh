@@ -1,48 +1,45 @@
 #!/bin/bash
-# Sheets from before the columns for services keep their meaning. With RELEASED, that program
-# imports and exports them first, and today's program does the rest.
+# Sheets from before the columns for services keep their meaning.
 . "$(dirname "$0")/../lib.sh"
+# shellcheck source=tests/e2e/upgrading.sh
+. "$(dirname "$0")/../upgrading.sh"
 
 imports() { # SUMMARY FILE [OPTION...]
     fc solo import "${@:2}" >out 2>err || fail "$2: $(cat out err)"
     grep -q -- "$1" out || fail "$2: $(cat out err), not $1"
 }
 
-# shellcheck disable=SC2034 # lib.sh reads it
-PROGRAM["solo"]=${RELEASED:-$FEDCAT}
-found solo
-cd "$SCRATCH" || exit
-cat >services.csv <<'END'
+store() {
+    found solo
+    cat >services.csv <<'END'
 ID,Type,Title,Description,Category,Location,Status,Price (EUR/month),Currency,Email
 urn:x:store,Service,Store,x,Energy,Lisbon,withdrawn,12.50,EUR,sales@cloud.example
 END
-# The last date would contradict the one that settles the first.
-cat >datasets.csv <<'END'
+    # The last date would contradict the one that settles the first.
+    cat >datasets.csv <<'END'
 ID,Title,Description,Service category,Terms,Price (unit),Modified,Published,Valid until
 urn:x:maps,Maps,x,Transport,see the website,3,01/02/2026,01/13/2026,13/01/2026
 END
-imports '1 new' services.csv
-imports '1 new' datasets.csv
-jq -n '{"@context": {"@vocab": "https://schema.org/"}, "@id": "urn:x:form", "@type": "Service",
-    name: "Queues", termsOfService: {"@id": "https://cloud.example/terms"}, hasCertification: "HDS",
-    offers: [{name: "Pro", price: "9", priceCurrency: "EUR", unitText: "month"},
-             {price: "5", priceCurrency: "EUR"}]}' >form.json
-fc solo publish form.json >out 2>err
-fc solo export --out old.csv >out 2>err
-if [ -z "${RELEASED:-}" ] || ! released_before 0.5.0; then
-    cat >typed.csv <<'END'
+    imports '1 new' services.csv
+    imports '1 new' datasets.csv
+    jq -n '{"@context": {"@vocab": "https://schema.org/"}, "@id": "urn:x:form", "@type": "Service",
+        name: "Queues", termsOfService: {"@id": "https://cloud.example/terms"}, hasCertification: "HDS",
+        offers: [{name: "Pro", price: "9", priceCurrency: "EUR", unitText: "month"},
+                 {price: "5", priceCurrency: "EUR"}]}' >form.json
+    fc solo publish form.json >out 2>err
+    fc solo export --out old.csv >out 2>err
+    if head -n 1 old.csv | grep -q 'Data stored in'; then # release 0.4 has no such columns
+        cat >typed.csv <<'END'
 ID;Type;Title;Sitz;Hauptsitz;Speicherort;Mutterkonzern;Zertifikate;Preis
 urn:x:typed;Service;Typed;DE;DE;"Leipzig (DE), Lyon (FR); Italy";Orbit Corp. (USA) über Orbit BV (NL);"C5; (geplant)";5 €/Monat netto
 END
-    imports '1 new' typed.csv
-    fc solo export --language de --out typed-export.csv >out 2>err
-fi
+        imports '1 new' typed.csv
+        fc solo export --language de --out typed-export.csv >out 2>err
+    fi
+}
 
-stop solo
-unset 'PROGRAM[solo]'
+upgrade_after store
 start solo
-imports '1 unchanged' services.csv
-imports '1 unchanged' datasets.csv
 imports '3 unchanged' old.csv
 fc solo export --out new.csv >out 2>err
 imports ' 0 new, 0 changed' new.csv
@@ -56,8 +53,16 @@ fc solo get urn:x:form --about --json | jq -e --arg shown "$shown" '
     ([.description.prices[].components[].amount] | sort) == (["5", "7", "9"] - [$shown])' >out
 fc solo get urn:x:form --about --json | jq -e '.description |
     (.terms | length) == 1 and (.certifications | length) == 1 and (.prices | length) == 2' >out
+
+# The provider's own sheets change nothing, except that they add the unit in a price's heading, which
+# release 0.4 did not read.
+for file in services.csv datasets.csv; do
+    [ -e typed.csv ] || imports '1 changed' $file
+    imports '1 unchanged' $file
+done
 fc solo get urn:x:maps --about --json | jq -e '.description |
     .modified == "2026-01-02" and .price.amount == "3" and (.themes | length) == 1' >out
+fc solo search --json 'key:urn:x:store monthly:12..13EUR' | jq -e '.total == 1' >out
 
 # What release 0.5 misread stays in its export, and is corrected by the provider's own sheet.
 if [ -e typed.csv ]; then

@@ -1,19 +1,22 @@
 #!/bin/bash
-# An XLSX export has simple prices as numbers, and changing them changes nothing else. With
-# RELEASED, that program makes the offers and an export, whose tokens must hold.
+# An XLSX export has simple prices as numbers, and changing them changes nothing else. The tokens of
+# an earlier export hold.
+# shellcheck disable=SC2154 # priced_sheet.sh sets $priced
 . "$(dirname "$0")/../lib.sh"
 # shellcheck source=tests/e2e/priced_sheet.sh
 . "$(dirname "$0")/../priced_sheet.sh"
-today=$FEDCAT
-FEDCAT=${RELEASED:-$FEDCAT}
-[ -x "$FEDCAT" ] || skip "there is no $FEDCAT; tests/release/build makes it"
-found solo
-cd "$SCRATCH" || exit
-stop solo
-imports '13 new' --decimal point "$priced.csv"
-fc solo export --quiet --out first.xlsx
-fc solo export --quiet --out first.csv
-FEDCAT=$today
+# shellcheck source=tests/e2e/upgrading.sh
+. "$(dirname "$0")/../upgrading.sh"
+
+store() {
+    found solo
+    stop solo
+    imports '13 new' --decimal point "$priced.csv"
+    fc solo export --quiet --out first.xlsx
+    fc solo export --quiet --out first.csv
+}
+
+upgrade_after store
 
 cells() { # ID: its cells about the price, without the empty ones
     sheet rows en.xlsx | jq -c --arg id "urn:x:$1" '.[$id] | [.Price, .Currency, .["Price unit"],

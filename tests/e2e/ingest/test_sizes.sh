@@ -1,14 +1,11 @@
 #!/bin/bash
-# Sizes inherit from their service, whatever the order of arrival, and lose what it loses. With
-# RELEASED, they are published on a node of that release.
+# Sizes inherit from their service, whatever the order of arrival, and lose what it loses.
 # shellcheck disable=SC2154 # labels.sh sets the governors
 . "$(dirname "$0")/../lib.sh"
 # shellcheck source=tests/e2e/labels.sh
 . "$(dirname "$0")/../labels.sh"
 s=https://shop.example
 reader=(--reader "Operator of hub")
-# shellcheck disable=SC2034 # lib.sh runs it
-PROGRAM=([shop]=${RELEASED:-$FEDCAT})
 found hub shop
 start shop
 for node in hub shop; do eventually 60 fc $node reading-key new; done
@@ -54,11 +51,7 @@ is null describe hub $s/compute '.attestations[0].caveats'
 fc hub get --about $s/late | grep -q 'Attested for its service' || fail "the caveat is not shown"
 is "early grandchild" sized "" --collapse service
 is 6 eval "fc hub search --json --collapse service 'variant-of:$s/compute' | jq '.hits[0].more'"
-if released_before 0.6; then
-    becomes compute hits shop "kind:service attested:gaia-x-l2"
-else
-    node=shop becomes "early larger late" sized attested:gaia-x-l2
-fi
+node=shop becomes "early larger late" sized attested:gaia-x-l2
 
 # An edit to the service reaches its sizes.
 put shop "shop.offer('compute', more={'gx:backupLocation': {'gx:countryCode': 'US'}})"

@@ -1,6 +1,5 @@
 #!/bin/bash
-# A running node's machine is cloned. The node notices, and stops signing by itself. With RELEASED,
-# the peer runs that release.
+# A running node's machine is cloned. The node notices, and stops signing by itself.
 . "$(dirname "$0")/../lib.sh"
 . "$(dirname "$0")/../machines.sh"
 

@@ -1,6 +1,6 @@
 #!/bin/bash
-# Deleted and taken-down text leaves every file of a home, on command and on schedule, while the
-# nodes run. RELEASED: an earlier release, which must work with the erased files.
+# Deleted and taken-down text leaves every file of a home, on command and on schedule, while the nodes
+# run.
 . "$(dirname "$0")/../lib.sh"
 here=$(cd "$(dirname "$0")/.." && pwd)
 
@@ -35,9 +35,7 @@ metric_is() { # NODE NAME VALUE
     curl -fsS "$site/metrics" | grep -x "$2 $3" >/dev/null
 }
 
-FEDCAT=${RELEASED:-$FEDCAT} found one two # with a configuration that the release can read
-stop one
-start one
+found one two
 start two
 erasure_has one '"last_pass":null.*"overdue":false' || fail "a new node's status"
 publish one kept Keepmann
@@ -93,28 +91,24 @@ done
 grep -q '"entries":7,"failed":\[\],"details_erased":true' "$source/report.json" || fail "the report"
 [ -e "$SCRATCH/two/to-sign.fcr.backup" ] || fail "the operator's copy was deleted"
 
-# the key goes on after kill -9, also with an earlier release, and a stopped node can be erased
+# the key goes on after kill -9, and a stopped node can be erased
 publish one last Lastmann
 fc one erase >/dev/null
 kill_hard one
-fc one status >/dev/null # applies the journal, as a rollback requires
-FEDCAT=${RELEASED:-$FEDCAT} publish one after Aftermann
+publish one after Aftermann
 fc one delete https://offers.example/after >/dev/null
 fc one erase >/dev/null
 clean one Aftermann
 
-# an earlier release reads a rewritten store, and restores a rewritten backup
-earlier() { # NODE ARGUMENT...
-    FEDCAT=${RELEASED:-$FEDCAT} fc "$@"
-}
+# a rewritten store can be read, and a rewritten backup restored
 mkdir "$SCRATCH/rewritten"
 cp -a "$SCRATCH/one/keys" "$SCRATCH/rewritten"
-earlier rewritten restore "$SCRATCH/fresh" >/dev/null 2>&1 || fail "the backup was refused"
+fc rewritten restore "$SCRATCH/fresh" >/dev/null 2>&1 || fail "the backup was refused"
 rm -f "$SCRATCH/rewritten/restored"
 for node in one rewritten; do
     fc $node search Keepmann | grep Keepmann >/dev/null || fail "$node: the index lost a word"
-    earlier $node verify >/dev/null || fail "$node: the rewritten store does not verify"
-    earlier $node get https://offers.example/kept | cmp - "$SCRATCH/docs/kept.json"
+    fc $node verify >/dev/null || fail "$node: the rewritten store does not verify"
+    fc $node get https://offers.example/kept | cmp - "$SCRATCH/docs/kept.json"
 done
 
 # a counter keeps a version that the store lacks, and so does a set-aside store
@@ -128,7 +122,7 @@ rm -f "$SCRATCH/one/restored"
 publish one next Nextmann
 holds one newest || fail "the counter lost its delta"
 
-# an erased version is never signed again, by any release
+# an erased version is never signed again
 fc one backup "$SCRATCH/old" 2>/dev/null
 publish one only Onlymann
 fc one erase >/dev/null
@@ -136,13 +130,6 @@ cp -a "$SCRATCH/one" "$SCRATCH/copy"
 fc copy restore "$SCRATCH/old" --force >/dev/null 2>&1
 rm -f "$SCRATCH/copy/restored"
 expect 5 fc copy publish "$SCRATCH/docs/after.json" >/dev/null 2>&1
-if [ -n "${RELEASED:-}" ]; then
-    "$RELEASED" publish "$SCRATCH/docs/after.json" --home "$SCRATCH/copy" >/dev/null 2>&1 &&
-        fail "the earlier release signed"
-    same=$(digest copy)
-    fc copy restore "$SCRATCH/old" --force >/dev/null 2>&1
-    [ "$same" = "$(digest copy)" ] || fail "the earlier release applied an erased delta"
-fi
 
 # offline signing keeps only the last file's documents
 mkdir "$SCRATCH/offline"

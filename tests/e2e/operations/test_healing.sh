@@ -1,6 +1,5 @@
 #!/bin/bash
-# One bit of a store flips. The node finds that, says so, and heals it from a peer. With RELEASED,
-# the peer runs that release.
+# One bit of a store flips. The node finds that, says so, and heals it from a peer.
 . "$(dirname "$0")/../lib.sh"
 . "$(dirname "$0")/../machines.sh"
 entry='/v1/entries?key=https%3A%2F%2Foffers.example%2Flarge'

@@ -1,13 +1,10 @@
 #!/bin/bash
-# A hub with a hosted provider is rolled back to a snapshot, and keeps its keys. With RELEASED, the
-# peers run that release.
+# A hub with a hosted provider is rolled back to a snapshot, and keeps its keys.
 # shellcheck disable=SC2154 # the sourced files set these variables
 . "$(dirname "$0")/../lib.sh"
 . "$(dirname "$0")/../repair.sh"
 key=https://offers.example
 
-# shellcheck disable=SC2034 # lib.sh reads it
-PROGRAM[late]=${RELEASED:-$FEDCAT}
 found old hub late
 start hub
 start late

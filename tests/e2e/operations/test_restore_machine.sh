@@ -3,8 +3,6 @@
 . "$(dirname "$0")/../lib.sh"
 . "$(dirname "$0")/../recovery.sh"
 
-# shellcheck disable=SC2034 # lib.sh reads it
-PROGRAM["hub"]=${RELEASED:-$FEDCAT}
 found hub a
 start a
 host_tenant a
@@ -77,8 +75,7 @@ expect 1 "${restore[@]}" --wait 200ms 2>"$SCRATCH/said"
 grep -q "fedcat review new-node.fcr" "$SCRATCH/said"
 fc hub backup "$SCRATCH/another"
 refused 1 "add --force" fc a restore "$SCRATCH/another" --recovery "$SCRATCH/safe-a"
-if released_before 0.4; then verb=submit; else verb=review; fi # as the hint says
-fc hub $verb "$SCRATCH/a/new-node.fcr"
+fc hub review "$SCRATCH/a/new-node.fcr"
 "${restore[@]}" 2>"$SCRATCH/said" || fail "$(cat "$SCRATCH/said")"
 grep -q "also had the feed key tenant.example" "$SCRATCH/said"
 holds a new

@@ -1,6 +1,6 @@
 #!/bin/bash
 # A machine is rolled back to yesterday's snapshot. By itself, the node does not fork its feed. If a
-# command does, `recover` and `repair` name what is lost. With RELEASED, the peer runs that release.
+# command does, `recover` and `repair` name what is lost.
 . "$(dirname "$0")/../lib.sh"
 . "$(dirname "$0")/../machines.sh"
 key=https://offers.example
@@ -37,7 +37,6 @@ sleep 5
 [ "$(version_of shop shop)" = "$version" ] || fail "the node signed a heartbeat without a peer"
 start old
 eventually 60 has shop added1
-if [ -n "${RELEASED:-}" ]; then fc shop clock --confirm >/dev/null; fi # that peer waits too
 eventually 60 has_condition shop key_cannot_sign
 expect 5 publish shop refused
 member old shop '.state != "contested"' >/dev/null

@@ -3,8 +3,6 @@
 . "$(dirname "$0")/../lib.sh"
 . "$(dirname "$0")/../recovery.sh"
 
-# shellcheck disable=SC2034 # lib.sh reads it
-PROGRAM["hub"]=${RELEASED:-$FEDCAT}
 found hub main
 start main
 host_tenant main
@@ -40,7 +38,7 @@ refused 5 "was replaced with the recovery key" put main again
 eventually 60 grep -q "stopped signing with keys/feed-operator.key" "$SCRATCH/main.log"
 all_ok hub
 [ "$(fc main node | wc -l)" = 2 ] || fail "a replaced key prevents the listing"
-released_before 0.4 || refused 4 "fedcat \(repair\|takeover\)" put hub other --as tenant.example
+refused 4 "fedcat \(repair\|takeover\)" put hub other --as tenant.example
 
 # Without peers nothing changes unless the operator insists; a copied key is never used.
 stop hub

@@ -1,12 +1,7 @@
 #!/bin/bash
-# A federation becomes private, stays so whatever is lost, and becomes public again. With RELEASED,
-# the node "old" runs the program of that release.
+# A federation becomes private, stays so whatever is lost, and becomes public again.
 . "$(dirname "$0")/../lib.sh"
 
-other=${RELEASED:-$FEDCAT}
-[ -x "$other" ] || skip "there is no $RELEASED; tests/release/build makes it"
-# shellcheck disable=SC2034 # lib.sh reads it
-PROGRAM["old"]=$other
 cd "$SCRATCH" || exit 1
 both=(--key alice.key --key bruno.key --submit --out signed.fcr)
 
@@ -35,12 +30,6 @@ fc shop backup before >/dev/null 2>&1
 fc hub token new anna --role reader >anna.token 2>/dev/null
 fc hub token new shop --participant "Operator of shop" --read >shop.token 2>/dev/null
 fc hub token new stranger --role applicant >stranger.token 2>/dev/null
-if released_before 0.3; then
-    "$other" token list --home hub >out 2>&1 || true
-    said "shop.token"
-    fc hub nodes >out
-    said "Operator of old .*may not know"
-fi
 
 fc hub nodes >out 2>&1
 said "privacy rule is off"
@@ -55,7 +44,7 @@ fc hub cosign on.fcr --key bruno.key --submit >/dev/null 2>&1
 answers 401 hub
 eventually 60 ended "$stream"
 eventually 60 answers 401 shop
-released_before 0.3 || eventually 60 answers 401 old
+eventually 60 answers 401 old
 answers 403 hub -H "$(as stranger)"
 answers 200 hub -H "$(as shop)"
 answers 200 hub -H "$(as anna)"

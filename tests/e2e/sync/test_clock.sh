@@ -1,9 +1,7 @@
 #!/bin/bash
 # A node whose clock is a year ahead signs with its peers' time, and says so. What a command signed on
-# the stopped node is held back by the others, which is said too. RELEASED: the program of these others,
-# when it is another one.
+# the stopped node is held back by the others, which is said too.
 . "$(dirname "$0")/../lib.sh"
-[ -x "${RELEASED:-$FEDCAT}" ] || skip "there is no $RELEASED; tests/release/build makes it"
 
 skew() {
     echo "$1" >"$SCRATCH/skew"
@@ -27,8 +25,6 @@ witnessed() { # all three have signed a checkpoint
     fc three log --json | jq -e 'map(select(.type == "checkpoint")) | length == 3'
 }
 
-# shellcheck disable=SC2034,SC2154 # lib.sh runs them
-PROGRAM[one]=${RELEASED:-$FEDCAT} PROGRAM[two]=${RELEASED:-$FEDCAT}
 found one two three
 for node in one two three; do
     sed -i 's/^checkpoint_seconds:.*/checkpoint_seconds: 2/' "$SCRATCH/$node/fedcat.yaml"

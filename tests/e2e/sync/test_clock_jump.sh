@@ -1,6 +1,6 @@
 #!/bin/bash
 # A node signs and pins nothing by itself after its clock has jumped, or after a start with a wrong
-# clock. Commands and HTTP writes go on. With RELEASED, its peer runs that release.
+# clock. Commands and HTTP writes go on.
 . "$(dirname "$0")/../lib.sh"
 . "$(dirname "$0")/../machines.sh"
 hours=3600 days=86400
@@ -71,6 +71,5 @@ expect_nothing_signed
 # The time has really passed.
 set_clock old $((15 * days))
 restart old
-if [ -n "${RELEASED:-}" ]; then fc hub clock --confirm >/dev/null; fi # that peer waits too
 eventually 60 signing_is hub open
 eventually 60 status_has hub '.governance.settled_version == 2'

@@ -3,21 +3,12 @@
 # governor in the middle of other decisions, restore a machine, erase, leave.
 #
 # Each organisation has its own home, and its own safe for sealed keys and their passphrase. The
-# nodes old1, old2 and so on run the releases RELEASED, RELEASED_2 and so on. There are at least two:
-# if a variable is not set, its node runs RELEASED, or else today's program.
+# nodes old1 and old2 run the program RELEASED, if that is set.
 . "$(dirname "$0")/../lib.sh"
 here=$(cd "$(dirname "$0")/.." && pwd)
-old=(old1)
-PROGRAM["old1"]=${RELEASED:-$FEDCAT}
-for ((number = 2; ; number++)); do
-    variable=RELEASED_$number
-    [[ $number = 2 || -n ${!variable:-} ]] || break
-    old+=("old$number")
-    PROGRAM["old$number"]=${!variable:-${PROGRAM[old1]}}
-done
-for program in "${PROGRAM[@]}"; do
-    [ -x "$program" ] || skip "there is no $program; tests/release/build makes it"
-done
+old=(old1 old2)
+# shellcheck disable=SC2034 # lib.sh runs them
+PROGRAM=([old1]=${RELEASED:-$FEDCAT} [old2]=${RELEASED:-$FEDCAT})
 cd "$SCRATCH" || exit
 exec </dev/null
 o=https://offers.example
@@ -102,7 +93,6 @@ everywhere() { # CHECK ARGUMENT...
     local node
     for node in "${!PID[@]}"; do eventually 60 "$1" "$node" "${@:2}"; done
 }
-is_before_0_4() { RELEASED=${PROGRAM[$1]:-} released_before 0.4; } # NODE
 has_members() { # NODE NAMES: exactly these are in good standing, each once
     fc "$1" participants --json |
         jq -es --arg names "$2" 'map(select(.revoked | not).name) | sort == ($names | split(" ") | sort)'
@@ -115,9 +105,9 @@ withholds() {
     [[ $(fc "$1" get "$o/$2" 2>&1) = *"taken down"* ]] && entry "$1" "$2" -o served &&
         ! grep "Offer $2" served
 }
-blocks() { is_before_0_4 "$1" || fc "$1" blocks --json | jq -e --arg key "$o/$2" 'map(.key) == [$key]'; }
+blocks() { fc "$1" blocks --json | jq -e --arg key "$o/$2" 'map(.key) == [$key]'; }
 is_settled() { # NODE: ready, with no decision that waits or has lapsed
-    is_before_0_4 "$1" || fc "$1" status --json | jq -e '.ready and .lapsed == 0 and .pending.count == 0'
+    fc "$1" status --json | jq -e '.ready and .lapsed == 0 and .pending.count == 0'
 }
 has_forwarded() { # NODE COUNT
     fc "$1" status --json | jq -e ".pending | .count == $2 and all(.destinations[]; .undelivered == 0)"
@@ -164,7 +154,7 @@ step "admit"
 join shop alice
 join fraud alice
 quietly fc alice bootstrap -o bootstrap.json
-for node in "${old[@]}"; do # step by step, which every release can do
+for node in "${old[@]}"; do # step by step
     quietly fc "$node" init --listen "tcp://127.0.0.1:*"
     quietly fc "$node" join bootstrap.json
     # shellcheck disable=SC2046 # a list of options
@@ -275,7 +265,6 @@ everywhere withholds libel
 step "erase"
 [ -n "$(traces backup Privatmann)" ] || fail "the search for traces finds nothing"
 for node in "${!PID[@]}"; do
-    is_before_0_4 "$node" && continue
     quietly fc "$node" erase
     for word in Privatmann Libelmann; do
         [ -z "$(traces "$node" $word)" ] || fail "$word is still in $node: $(traces "$node" $word)"

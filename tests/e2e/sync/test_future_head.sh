@@ -1,6 +1,6 @@
 #!/bin/bash
-# A version that is dated in the future does not make its owner's peers unready, and `repair`
-# leaves the date behind. With RELEASED, the second peer runs that release.
+# A version that is dated in the future does not make its owner's peers unready, and `repair` leaves
+# the date behind.
 . "$(dirname "$0")/../lib.sh"
 . "$(dirname "$0")/../machines.sh"
 

@@ -1,14 +1,11 @@
 #!/bin/bash
-# A provider keeps its key, runs no node, and hands its versions to two hubs. With RELEASED, the hubs
-# run that release.
+# A provider keeps its key, runs no node, and hands its versions to two hubs.
 . "$(dirname "$0")/../lib.sh"
 require tinyproxy
 unset {http,https,all,no}_proxy {HTTP,HTTPS,ALL,NO}_PROXY
 here=$(realpath "$(dirname "$0")")
 cd "$SCRATCH" || exit
 
-# shellcheck disable=SC2034 # lib.sh reads it
-PROGRAM=([one]=${RELEASED:-$FEDCAT} [two]=${RELEASED:-$FEDCAT})
 found one two
 start two
 url_of() { echo "http://$(sed -n "s/^  listen: '\(.*\)'/\1/p" "$1/fedcat.yaml")"; }

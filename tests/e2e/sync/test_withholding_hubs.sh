@@ -1,12 +1,11 @@
 #!/bin/bash
 # Six of seven hubs withhold all feeds. Dial-only providers get the honest hub's offers through their
-# audits, and then keep a link with it. With RELEASED, the honest hub runs that release.
+# audits, and then keep a link with it.
 . "$(dirname "$0")/../lib.sh"
 
 colluders=(c1 c2 c3 c4 c5 c6)
 providers=(p1 p2 p3 p4 p5)
-declare -A PROGRAM=([honest]=${RELEASED:-$FEDCAT})
-# shellcheck disable=SC2034 # lib.sh reads it
+# shellcheck disable=SC2004,SC2034 # lib.sh reads it
 for node in "${colluders[@]}"; do PROGRAM[$node]=$WITHHOLDING_HUB; done
 found c1 honest "${colluders[@]:1}" "${providers[@]}"
 for node in honest "${colluders[@]:1}"; do start "$node"; done

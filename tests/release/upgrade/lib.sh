@@ -1,21 +1,17 @@
 # shellcheck shell=bash
-# Shared by the upgrade tests, in which a release (RELEASED) stores something and today's program
-# must go on with it. FEDCAT is the release's program until the test calls `upgrade`.
+# Shared by the upgrade tests. The function `store` of each is what a release did.
 E2E=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../e2e" && pwd)
 # shellcheck source=tests/e2e/lib.sh
 . "$E2E/lib.sh"
 # shellcheck source=tests/e2e/recovery.sh
 . "$E2E/recovery.sh"
-[ -x "${RELEASED:?the program of a release}" ] || skip "there is no $RELEASED; tests/release/build makes it"
-TODAY=$FEDCAT
-FEDCAT=$RELEASED
+# shellcheck source=tests/e2e/upgrading.sh
+. "$E2E/upgrading.sh"
 
-# upgrade NODE...: restarts these nodes with today's program
-upgrade() {
+# start_indexed NODE...: starts these nodes, and waits until they have rebuilt their search indexes
+start_indexed() {
     local node
-    FEDCAT=$TODAY
     for node; do
-        stop "$node"
         start "$node"
         eventually 60 is_indexed "$node"
     done
@@ -27,6 +23,23 @@ allow_sign_in() {
     stop "$1"
     sed -i "s/^http:.*/&\n  sign_in: {$2: true}/" "$SCRATCH/$1/fedcat.yaml"
     start "$1"
+}
+
+# serve_site: serves the folder `site` at site_url, which is the same after the upgrade
+serve_site() {
+    mkdir -p site
+    rm -f site/port
+    [ -e site.port ] || new_port >site.port
+    python3 "$E2E/serve_documents.py" site "$(<site.port)" &
+    # shellcheck disable=SC2034 # lib.sh ends it
+    PID["site"]=$!
+    eventually 30 test -s site/port
+}
+site_url() { echo "http://127.0.0.1:$(<site.port)"; }
+stop_site() {
+    kill "${PID[site]}"
+    wait "${PID[site]}" || true
+    unset 'PID[site]'
 }
 
 # still_says FILE COMMAND...: the command prints every value of the JSON in FILE, in the same place.
