@@ -3,7 +3,6 @@
     answers.py PROGRAM ADDRESS keep FILE       writes what it answers
     answers.py PROGRAM ADDRESS compare FILE    says what of that is missing now, and ends with 1
 
-It asks what the release in RELEASED can answer.
 Requests under /v1/account carry the token in GOVERNOR_TOKEN or ADMIN_TOKEN.
 """
 
@@ -19,9 +18,9 @@ import urllib.request
 NONE = "0" * 64
 CONTEXT = "https://w3id.org/dspace/2025/1/context.jsonld"
 KEY = "https%3A%2F%2Foffers.example%2Ftwo"
-# By the first release that answers it: a path, after a method where it is not GET, and a body where
-# there is one; or "$" and a command, which is run with --json.
-ASKED = {(0, 1): """
+# Each line is a path, after a method where it is not GET, and a body where there is one; or "$" and
+# a command, which is run with --json.
+ASKED = """
 /healthz
 /readyz
 /metrics
@@ -91,7 +90,6 @@ $ log
 $ charter show
 $ key list
 $ verify
-""", (0, 2): """
 /ldes/feed.jsonld
 /ldes/feed.trig
 /v1/search.atom
@@ -100,7 +98,6 @@ $ verify
 /xfsc/actuator/health
 /xfsc/assets/KEY/versions
 /xfsc/assets/KEY/provenance
-""", (0, 3): """
 /api/3/action/package_list
 /api/3/action/package_search?q=beds
 /api/3/action/package_show?id=none
@@ -123,7 +120,6 @@ $ rules list
 $ violations
 $ search --reader PARTICIPANT restricted:yes
 $ get --reader PARTICIPANT https://offers.example/four
-""", (0, 4): """
 /api/3/action/resource_show?id=RESOURCE
 /api/3/action/organization_show?id=ORGANISATION&include_datasets=true
 /v1/account/review
@@ -141,7 +137,6 @@ POST /v1/account/review/participants/PARTICIPANT/entries/ENTRY/lift {"reason": "
 $ review
 $ grant list
 $ blocks
-""", (0, 5): """
 /v1/search?attested=gaia-x&facets=all&rows=true
 /v1/search?q=attested:secnumcloud
 /v1/search?provider-attested=iso-27001
@@ -163,7 +158,6 @@ $ labels -p PARTICIPANT --problems
 $ search attested:gaia-x --facets=all
 $ get https://solo.example/a
 $ get https://house.example/a
-""", (0, 6): """
 /v1/search?vcpu_min=8&ram_min=32&monthly_max=100EUR&sort=monthly&facets=all&rows=true
 /v1/search?q=vcpu:stated&collapse=service
 /v1/search?q=vcpu:stated&collapse=provider&sort=price
@@ -186,7 +180,12 @@ $ search origin:copy
 $ get https://solo.example/machines/e8
 $ import list.json --base urn:list: --from https://list.example/prices --dry-run
 $ recover PARTICIPANT --dry-run
-"""}
+/v1/overview
+/v1/search?q=monthly:<100USD&facets=all
+$ search --interpret "8 vCPU under 100 euros a month"
+$ search Riverton --supporting
+$ repair --dry-run
+"""
 
 
 def run(program, line):
@@ -222,34 +221,32 @@ def ask(address, line):
     return answer.status, kind, body
 
 
-def ids(address, release):
+def ids(address):
     """What stands for the words in capitals."""
     def get(path):
         return ask(address, path)[2]
 
-    known = {
+    def key_hash(key):
+        return get(f"/v1/entries?list=1&key={key}")["entries"][0]["key_hash"]
+
+    dataset = get("/api/3/action/package_search?q=beds")["result"]["results"][0]
+    tenant = next(it for it in get("/v1/participants")["participants"] if it["name"] == "Tenant")
+    return {
         "PARTICIPANT": get("/v1/status")["operator"],
-        "ENTRY": get(f"/v1/entries?list=1&key={KEY}")["entries"][0]["key_hash"],
+        "ENTRY": key_hash(KEY),
         "RECORD": get("/v1/charter")["hash"],
         "EVENT": get("/credentials-events")[0]["id"],
         "CONTEXT": CONTEXT,
         "NONE": NONE,
         "KEY": KEY,
+        "ORGANISATION": dataset["organization"]["id"],
+        "RESOURCE": dataset["resources"][0]["id"],
+        "RULES": get("/v1/rules")["hash"],
+        "LABELLED": key_hash("https://solo.example/a"),
+        "TENANT": tenant["participant"],
+        "HEAD": tenant["head"],
+        "MACHINE": key_hash("https://solo.example/machines/e8"),
     }
-    if release >= (0, 4):
-        dataset = get("/api/3/action/package_search?q=beds")["result"]["results"][0]
-        known["ORGANISATION"] = dataset["organization"]["id"]
-        known["RESOURCE"] = dataset["resources"][0]["id"]
-        known["RULES"] = get("/v1/rules")["hash"]
-    if release >= (0, 5):
-        offer = get("/v1/entries?list=1&key=https://solo.example/a")["entries"][0]
-        tenant = next(it for it in get("/v1/participants")["participants"]
-                      if it["name"] == "Tenant")
-        known.update(LABELLED=offer["key_hash"], TENANT=tenant["participant"], HEAD=tenant["head"])
-    if release >= (0, 6):
-        size = get("/v1/entries?list=1&key=https://solo.example/machines/e8")["entries"][0]
-        known["MACHINE"] = size["key_hash"]
-    return known
 
 
 def places(value, place=""):
@@ -284,12 +281,9 @@ def metrics(text):
 
 def main():
     program, address, command, path = sys.argv[1:]
-    version = subprocess.check_output([os.environ["RELEASED"], "--version"], text=True).split()[1]
-    release = tuple(int(part) for part in version.split("."))
-    asked = "".join(text for since, text in ASKED.items() if since <= release)
-    known = ids(address, release)
+    known = ids(address)
     lines = [re.sub("|".join(known), lambda word: known[word[0]], line)
-             for line in asked.split("\n") if line]
+             for line in ASKED.split("\n") if line]
     answers = {line: run(program, line) if line.startswith("$") else ask(address, line)
                for line in lines}
     if command == "keep":
