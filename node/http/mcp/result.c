@@ -254,8 +254,7 @@ static bool is_redundant(const char *name, const struct fc_json_value *value)
            (strcmp(name, "titles") == 0 && fc_json_count(value) == 1);
 }
 
-/* Copies the list NAME again as NAME_details, with whole items. Released nodes give NAME as
- * strings, so it cannot change its type. */
+/* Copies the list NAME again as NAME_details, with whole items. NAME itself has only strings. */
 static void copy_details(struct target to, const struct fc_json_value *list)
 {
     char key[64];

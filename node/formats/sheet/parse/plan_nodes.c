@@ -1,5 +1,5 @@
-/* Writes a plan as a schema:Offer. Its first charge is the offer's own price, which is where
- * released nodes look for it. The others are its price specifications or add-ons. */
+/* Writes a plan as a schema:Offer. Its first charge is the offer's own price. The others
+ * are its price specifications or add-ons. */
 #include "node/formats/sheet/durations.h"
 #include "node/formats/sheet/plan.h"
 #include "store/rdf/graph/names.h"
