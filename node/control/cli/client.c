@@ -47,6 +47,7 @@ struct fc_client {
     struct fc_buf request, response;
     unsigned timeout_s; /* how long the daemon may stay silent; 0: for ever */
     bool timed_out, cut_off;
+    bool is_other_release; /* the node that listens on the socket */
     struct fc_hash reader; /* zero: only public entries are read */
     struct fc_private_views *views;
     char text[1025];
@@ -207,6 +208,19 @@ static enum fc_err read_contexts(const struct fc_cli *cli)
     return err == FC_E_NOMEM ? err : FC_OK;
 }
 
+/* Asks a node that has accepted the connection whether it is of this release. Doing so before any
+ * other request keeps a refusal from passing for an empty answer. A node of another release may not
+ * even be able to read the request. */
+static enum fc_err greet(struct fc_client *client)
+{
+    const enum fc_err err = fc_client_call(client, FC_VERB_HELLO, NULL, NULL);
+    client->is_other_release = err == FC_E_VERSION || err == FC_E_FORMAT;
+    if (!client->is_other_release)
+        return err;
+    fc_cli_warn(client->cli, "%s: " FC_OTHER_RELEASE, client->cli->home.path);
+    return FC_E_VERSION;
+}
+
 /* A store that is locked is a node on its way up or down, or another command: worth a wait. */
 static enum fc_err reach(struct fc_cli *cli, struct fc_lmdb_damage *damage,
                          struct fc_client *client)
@@ -223,6 +237,8 @@ static enum fc_err reach(struct fc_cli *cli, struct fc_lmdb_damage *damage,
         const bool is_denied = err == FC_E_IO && errno == EACCES;
         free(path);
         client->timed_out = err == FC_E_AGAIN;
+        if (err == FC_OK)
+            return greet(client);
         if (err != FC_E_MISSING && !is_denied)
             return err;
         err = open_store(cli, damage, client);
@@ -269,6 +285,8 @@ static enum fc_err open_client(struct fc_cli *cli, struct fc_lmdb_damage *damage
     if (err != FC_OK) {
         if (client && client->timed_out)
             report_timeout(cli);
+        else if (client && client->is_other_release)
+            cli->status = fc_cli_exit(err);
         else if (!(expects_damage && err == FC_E_CORRUPT) && !fc_journal_error_print(cli, err, damage))
             explain(cli, err);
         fc_client_close(client);
@@ -486,8 +504,6 @@ enum fc_err fc_client_call(struct fc_client *client, enum fc_verb verb, struct f
         }
     } while (err == FC_OK && code == FC_E_AGAIN &&
              fc_clock_mono_us() - started_us < BUSY_WAIT_MS * 1000ull);
-    if (fc_span_eq(text, fc_span_str("the request is not one of this version")))
-        text = fc_span_str("the node runs an earlier release: restart it to run this one");
     if (code == FC_E_IO && text.len == 0 && client->replica &&
         fc_kv_lmdb_is_read_only(fc_replica_kv(client->replica)))
         text = fc_span_str("the home is read-only: check its mount and its permissions");

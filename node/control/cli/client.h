@@ -10,7 +10,8 @@
 #include "store/kv/lmdb/recovery.h"
 
 /* Prints the one clear line and sets cli->status when it fails. FC_E_MISSING: neither a running
- * node nor a store (init and join come first); FC_E_LOCKED, and what opening a store may report. */
+ * node nor a store (init and join come first); FC_E_VERSION: the running node is of another
+ * release; FC_E_LOCKED, and what opening a store may report. */
 enum fc_err fc_client_open(struct fc_cli *cli, struct fc_client **client);
 /* The same, with what is to be done about a damaged journal, and what was found. */
 struct fc_lmdb_damage;
@@ -34,7 +35,8 @@ enum fc_exit fc_client_run_command(struct fc_cli *cli, int argc, char **argv); /
                                            enum fc_exit (*work)(struct fc_cli *cli,
                                                                 struct fc_client *client,
                                                                 void *input));
-/* Only for fc_client_name. NULL, silently, with --json or if the node is silent for 3 seconds. */
+/* Only for fc_client_name. NULL, silently, with --json or if the node is silent for 3 seconds; NULL
+ * with a warning if it is of another release. */
 struct fc_client *fc_client_try(struct fc_cli *cli);
 void fc_client_close(struct fc_client *client); /* NULL is fine */
 bool fc_client_running(const struct fc_client *client);

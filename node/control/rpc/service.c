@@ -6,7 +6,7 @@
 #include "node/control/rpc/call.h"
 
 enum { REQUEST_FIELDS = 3, RESPONSE_FIELDS = 3, TEXT_BYTES_MAX = 1024, ATTEMPTS = 4 };
-enum { ARGUMENTS_MAX = 12 };
+enum { ARGUMENTS_MAX = 12, RELEASE_BYTES = 31 };
 
 static const struct {
     const char *name;
@@ -31,7 +31,7 @@ bool fc_verb_writes(enum fc_verb verb)
 void fc_service_request(enum fc_verb verb, struct fc_span arguments, struct fc_buf *out)
 {
     fc_pack_array(out, REQUEST_FIELDS);
-    fc_pack_uint(out, FC_SERVICE_FORMAT);
+    fc_pack_str(out, fc_span_str(FEDCAT_VERSION));
     fc_pack_uint(out, (uint64_t)verb);
     fc_pack_bin(out, arguments);
 }
@@ -41,15 +41,17 @@ enum fc_err fc_service_parse(struct fc_span request, enum fc_verb *verb, struct 
     struct fc_unpack in;
     fc_unpack_init(&in, request);
     fc_unpack_array(&in, REQUEST_FIELDS, REQUEST_FIELDS);
-    uint64_t format = fc_unpack_uint(&in, UINT32_MAX);
+    if (in.err != FC_OK) {
+        return in.err;
+    }
+    if (!fc_span_eq(fc_unpack_str(&in, RELEASE_BYTES), fc_span_str(FEDCAT_VERSION))) {
+        return FC_E_VERSION;
+    }
     *verb = (enum fc_verb)fc_unpack_uint(&in, INT16_MAX);
     *arguments = fc_unpack_bin(&in, FC_REQUEST_BYTES_MAX);
     enum fc_err err = fc_unpack_end(&in);
     if (err != FC_OK) {
         return err;
-    }
-    if (format != FC_SERVICE_FORMAT) {
-        return FC_E_VERSION;
     }
     return fc_verb_name(*verb) ? FC_OK : FC_E_FORMAT;
 }
@@ -75,6 +77,12 @@ enum fc_err fc_service_read(struct fc_span response, enum fc_err *code, struct f
     return fc_unpack_end(&in);
 }
 
+enum fc_err fc_service_hello(struct fc_call *call)
+{
+    fc_pack_array(&call->body, 0);
+    return fc_call_ready(call);
+}
+
 /* Errors after which a write transaction cannot go on. */
 static bool ends_transaction(enum fc_err err)
 {
@@ -92,7 +100,7 @@ static enum fc_err handle(struct fc_service *service, struct fc_span request, ui
     enum fc_verb verb;
     enum fc_err err = fc_service_parse(request, &verb, &arguments);
     if (err != FC_OK) {
-        fc_service_response(err, "the request is malformed or from another version of fedcat",
+        fc_service_response(err, err == FC_E_VERSION ? FC_OTHER_RELEASE : "the request is malformed",
                             fc_span(NULL, 0), response);
         return fc_buf_check(response);
     }

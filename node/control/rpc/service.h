@@ -2,10 +2,13 @@
  * A running node answers requests that come through its socket; when none runs, a command opens the
  * store and calls the same handler (node/control/cli/client.h).
  *
- * A request is the canonical array [format, verb, arguments], a response [code, text, body];
+ * A request is the canonical array [release, verb, arguments], a response [code, text, body];
  * `arguments` and `body` are binary that holds a canonical array, whose fields stand beside the
  * verb below. A name in capitals is a structure of node/control/rpc/message.h. Long answers are
- * asked for page by page: nothing is kept between two requests. */
+ * asked for page by page: nothing is kept between two requests.
+ *
+ * A node answers only requests of its own release, so verbs and their fields may change freely from
+ * one release to the next. The two outer arrays and the framing may not. */
 #ifndef FC_NODE_CONTROL_RPC_SERVICE_H
 #define FC_NODE_CONTROL_RPC_SERVICE_H
 
@@ -17,8 +20,14 @@
 #include "store/core/replica/replica.h"
 #include "store/util/json/json.h"
 
-enum { FC_SERVICE_FORMAT = 1, FC_SERVICE_PAGE_BYTES = 512 * 1024 };
+/* The text of FC_E_VERSION, whichever side finds the difference. */
+#define FC_OTHER_RELEASE                                                                           \
+    "the running node and this command are of different releases: restart the node"
+
+enum { FC_SERVICE_PAGE_BYTES = 512 * 1024 };
 enum {
+    /* What comes before the arguments: the array's header, the release with its header, the verb. */
+    FC_REQUEST_PREFIX_BYTES = 1 + 1 + (sizeof FEDCAT_VERSION - 1) + 1,
     /* A batch of documents with their frames' overhead, and room. */
     FC_REQUEST_BYTES_MAX = 8 * 1024 * 1024,
     FC_RESPONSE_BYTES_MAX = 8 * 1024 * 1024,
@@ -104,6 +113,7 @@ enum {
                                                    expected] */                                    \
     X(CONDITIONS, conditions, 44, false)        /* [] -> [JSON: what needs the operator] */        \
     X(PORTS, ports, 46, false)                  /* [] -> [its TCP ports, two bytes each] */        \
+    X(HELLO, hello, 31, false)                  /* [] -> []; shows that the releases are equal */  \
     X(BLOCKS, blocks, 60, false)                /* [participant or nil, hosted only, skip] ->      \
                                                    [[block...], more] */                           \
     X(COVERED, covered, 61, false)              /* [participant, H(key) or nil, scan, after or     \
@@ -237,7 +247,7 @@ struct fc_service {
 
 /* Writes a request around packed arguments. Appends. */
 void fc_service_request(enum fc_verb verb, struct fc_span arguments, struct fc_buf *out);
-/* FC_E_FORMAT, FC_E_VERSION. */
+/* FC_E_FORMAT; FC_E_VERSION if the request does not name this release. */
 enum fc_err fc_service_parse(struct fc_span request, enum fc_verb *verb,
                              struct fc_span *arguments);
 void fc_service_response(enum fc_err code, const char *text, struct fc_span body,

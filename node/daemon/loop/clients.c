@@ -191,7 +191,7 @@ static size_t answer_at(struct fc_clients *clients, struct client *client, size_
 /* Whether the request at `at` is whole, small, and of the first one's length and verb. */
 static bool is_alike(const struct client *client, size_t at)
 {
-    enum { KIND_BYTES = 4 + 3 }; /* length; array, format and verb */
+    enum { KIND_BYTES = 4 + FC_REQUEST_PREFIX_BYTES }; /* the length comes first */
     size_t len = 4 + (size_t)fc_get_be32(client->in.data);
     return len >= KIND_BYTES && len <= SMALL_BYTES && client->in.len - at >= len &&
            memcmp(client->in.data, client->in.data + at, KIND_BYTES) == 0;

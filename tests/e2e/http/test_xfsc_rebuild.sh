@@ -3,6 +3,8 @@
 # Retry-After and change nothing. All others are answered. A write that is waiting when the index
 # becomes ready succeeds.
 . "$(dirname "$0")/../lib.sh"
+
+copy_request=$(python3 "$(dirname "$0")/../control_request.py" 26 90) # COPY []
 : "${AGE_INDEX:?the program that makes an index old}"
 
 credential() { # NAME SUBJECT
@@ -32,10 +34,10 @@ s = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
 print("connecting", flush=True)
 while s.connect_ex(sys.argv[1]) != 0:
     time.sleep(0.01)
-s.sendall(b"\0\0\0\6" b"\x93\1\x1a\xc4\1\x90") # [1, COPY, []]
+s.sendall(bytes.fromhex(sys.argv[2]))
 s.recv(1)
 print("copying", flush=True)
-signal.pause()' "$SCRATCH/solo/fedcat.sock" >>"$SCRATCH/copy" &
+signal.pause()' "$SCRATCH/solo/fedcat.sock" "$copy_request" >>"$SCRATCH/copy" &
     PID['copy']=$!
     eventually 60 grep -q connecting "$SCRATCH/copy"
     start solo

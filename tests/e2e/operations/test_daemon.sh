@@ -76,7 +76,8 @@ assert lines[-1]["text"] == "stopped", lines[-1]
 ' "$SCRATCH/json.log"
 
 # systemd's protocol
-python3 - "$FEDCAT" "$SCRATCH/solo" <<'END'
+repair_request=$(python3 "$(dirname "$0")/../control_request.py" 22 9101) # VERIFY [repair]
+python3 - "$FEDCAT" "$SCRATCH/solo" "$repair_request" <<'END'
 import os, signal, socket, subprocess, sys, tempfile, time
 path = os.path.join(tempfile.mkdtemp(), "notify")
 s = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM); s.bind(path); s.settimeout(60)
@@ -103,7 +104,7 @@ try:
         s.settimeout(60)
     assert not any("WATCHDOG_USEC" in m for m in seen), seen
     c = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM); c.connect(sys.argv[2] + "/fedcat.sock")
-    c.sendall(b"\0\0\0\7" b"\x93\x01\x16\xc4\2\x91\1") # [1, VERIFY, [repair]]
+    c.sendall(bytes.fromhex(sys.argv[3]))
     until("WATCHDOG_USEC=3600000000"); until("WATCHDOG_USEC=1000000")
     p.send_signal(signal.SIGTERM); until("STOPPING=1")
     assert p.wait(60) == 0

@@ -2,6 +2,8 @@
 # A node that is started on a store of a version with another search index makes it again while it
 # serves: it answers and takes entries at once, says how far it is, and goes on after a restart.
 . "$(dirname "$0")/../lib.sh"
+
+copy_request=$(python3 "$(dirname "$0")/../control_request.py" 26 90) # COPY []
 : "${AGE_INDEX:?the program that makes an index old}"
 
 found solo
@@ -26,8 +28,8 @@ s = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
 print("waiting", flush=True)
 while s.connect_ex(sys.argv[1]) != 0:
     time.sleep(0.01)
-s.sendall(b"\0\0\0\6" b"\x93\1\x1a\xc4\1\x90") # [1, COPY, []]
-signal.pause()' "$SCRATCH/solo/fedcat.sock" >"$SCRATCH/copy" &
+s.sendall(bytes.fromhex(sys.argv[2]))
+signal.pause()' "$SCRATCH/solo/fedcat.sock" "$copy_request" >"$SCRATCH/copy" &
 # shellcheck disable=SC2034 # lib.sh ends it
 PID["copy"]=$!
 eventually 60 test -s "$SCRATCH/copy" # or the index could be made before Python has started

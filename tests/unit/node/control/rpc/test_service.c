@@ -565,7 +565,7 @@ static void nonsense_is_answered(void **state)
                                            "\xdd\xff\xff\xff\xff"};
     static const size_t lengths[] = {0, 1, 2, 5, 7, 5};
     uint64_t index = fc_replica_arrival_mark(home->replica).index;
-    for (int verb = FC_VERB_DIGEST + 1; fc_verb_name((enum fc_verb)verb); verb++) {
+    for (int verb = FC_VERB_DIGEST + 1; verb <= FC_VERB_HUBS; verb++) {
         for (size_t i = 0; i < 6; i++) {
             struct fc_buf arguments = {0};
             if ((verb == FC_VERB_BOOTSTRAP || verb == FC_VERB_HUBS ||
@@ -583,22 +583,40 @@ static void nonsense_is_answered(void **state)
 
     struct fc_span text, body;
     enum fc_err code;
-    struct fc_buf response = {0}, request = {0};
-    fc_pack_array(&request, 3);
-    fc_pack_uint(&request, FC_SERVICE_FORMAT + 1);
-    fc_pack_uint(&request, FC_VERB_STATUS);
-    fc_pack_bin(&request, fc_span("\x90", 1));
-    assert_int_equal(fc_service_run(&home->service, fc_buf_span(&request), 1, &response), FC_OK);
-    assert_int_equal(fc_service_read(fc_buf_span(&response), &code, &text, &body), FC_OK);
-    assert_int_equal(code, FC_E_VERSION);
-    fc_buf_clear(&response);
+    struct fc_buf response = {0};
     assert_int_equal(fc_service_run(&home->service, fc_span("\xc0", 1), 1, &response), FC_OK);
     assert_int_equal(fc_service_read(fc_buf_span(&response), &code, &text, &body), FC_OK);
     assert_int_equal(code, FC_E_FORMAT);
     assert_int_equal(fc_service_read(fc_span("\xc0", 1), &code, &text, &body), FC_E_FORMAT);
     assert_null(fc_verb_name((enum fc_verb)250));
     fc_buf_finish(&response);
-    fc_buf_finish(&request);
+}
+
+static void only_requests_of_this_release_are_answered(void **state)
+{
+    struct fc_test_home *home = *state;
+    static const char *const others[] = {"0.0.1", "99.0.0", FEDCAT_VERSION "1", "",
+                                         NULL /* a number in place of the release */};
+    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
+        struct fc_buf request = {0}, response = {0};
+        struct fc_span text, body;
+        enum fc_err code;
+        fc_pack_array(&request, 3);
+        if (others[i])
+            fc_pack_str(&request, fc_span_str(others[i]));
+        else
+            fc_pack_uint(&request, 1);
+        fc_pack_uint(&request, FC_VERB_STATUS);
+        fc_pack_bin(&request, fc_span("\x90", 1));
+        assert_int_equal(fc_service_run(&home->service, fc_buf_span(&request), 1, &response), FC_OK);
+        assert_int_equal(fc_service_read(fc_buf_span(&response), &code, &text, &body), FC_OK);
+        assert_int_equal(code, FC_E_VERSION);
+        assert_true(fc_span_eq(text, fc_span_str(FC_OTHER_RELEASE)));
+        assert_int_equal(body.len, 0);
+        fc_buf_finish(&response);
+        fc_buf_finish(&request);
+    }
+    assert_int_equal(fc_test_home_call(home, FC_VERB_HELLO, NULL, NULL), FC_OK);
 }
 
 static void bundles(void **state)
@@ -643,6 +661,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(what_a_node_says_of_itself, setup, teardown),
         cmocka_unit_test_setup_teardown(proofs_history_verification, setup, teardown),
         cmocka_unit_test_setup_teardown(nonsense_is_answered, setup, teardown),
+        cmocka_unit_test_setup_teardown(only_requests_of_this_release_are_answered, setup, teardown),
         cmocka_unit_test_setup_teardown(bundles, setup, teardown),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

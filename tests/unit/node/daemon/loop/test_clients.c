@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "node/control/rpc/service.h"
 #include "node/daemon/loop/clients.h"
 #include "node/os/socket.h"
 #include "tests/support/tempdir.h"
@@ -71,17 +72,34 @@ static void who_asks_for_much_lets_others_in_between(void **state)
     tempdir_destroy(dir);
 }
 
+static enum fc_verb verb_of(struct fc_span request)
+{
+    enum fc_verb verb;
+    struct fc_span arguments;
+    assert_int_equal(fc_service_parse(request, &verb, &arguments), FC_OK);
+    return verb;
+}
+
 static void echo(void *ctx, struct fc_span request, struct fc_buf *response)
 {
     (void)ctx;
-    assert_int_not_equal(request.data[0], 'T');
+    assert_int_not_equal(verb_of(request), FC_VERB_COPY);
     fc_buf_append(response, request.data, request.len);
+}
+
+/* All are equally long. The last has another verb. */
+static struct fc_span numbered_request(uint8_t number, struct fc_buf *out)
+{
+    fc_buf_clear(out);
+    fc_service_request(number < REQUESTS ? FC_VERB_CONTENT : FC_VERB_COPY, fc_span(&number, 1),
+                       out);
+    return fc_buf_span(out);
 }
 
 static bool take(void *ctx, struct fc_span request, int fd)
 {
     int *taken = ctx;
-    *taken = request.data[0] == 'T' ? fd : -1;
+    *taken = verb_of(request) == FC_VERB_COPY ? fd : -1;
     return *taken >= 0;
 }
 
@@ -89,29 +107,27 @@ static bool take(void *ctx, struct fc_span request, int fd)
 static void alike_requests_are_answered_each_in_its_order(void **state)
 {
     int taken = -1;
-    char *dir = tempdir_create(), *path = tempdir_path(dir, "socket"), text[16];
+    char *dir = tempdir_create(), *path = tempdir_path(dir, "socket");
     const struct fc_clients_config config = {
         .path = path, .ctx = &taken, .answer = echo, .take = take};
     struct fc_clients *clients;
-    struct fc_buf out = {};
+    struct fc_buf out = {}, request = {};
     (void)state;
     assert_int_equal(fc_clients_create(&config, &clients), FC_OK);
     struct fc_socket_frames in = {.fd = ask(path, "", 0)};
-    for (unsigned i = 0; i <= REQUESTS; i++) {
-        (void)snprintf(text, sizeof text, "%s %u", i < REQUESTS ? "get" : "TAK", 950 + i);
-        fc_socket_frame(fc_span_str(text), &out);
-    }
+    for (uint8_t i = 0; i <= REQUESTS; i++)
+        fc_socket_frame(numbered_request(i, &request), &out);
     assert_int_equal(fc_socket_send_frames(in.fd, fc_buf_span(&out)), FC_OK);
     fc_clients_accept(clients);
     while (fc_clients_serve(clients))
         ;
-    for (unsigned i = 0; i < REQUESTS; i++) {
+    for (uint8_t i = 0; i < REQUESTS; i++) {
         struct fc_span response;
-        (void)snprintf(text, sizeof text, "get %u", 950 + i);
-        assert_int_equal(fc_socket_next(&in, 16, &response), FC_OK);
-        assert_true(fc_span_eq(response, fc_span_str(text)));
+        assert_int_equal(fc_socket_next(&in, 64, &response), FC_OK);
+        assert_true(fc_span_eq(response, numbered_request(i, &request)));
     }
     assert_int_equal(close(taken), 0);
+    fc_buf_finish(&request);
     fc_buf_finish(&out);
     fc_buf_finish(&in.in);
     close(in.fd);
