@@ -189,8 +189,6 @@ static enum fc_err add_records(struct fc_client *client, enum fc_ledger_scope sc
         fc_pack_uint(&arguments, PAGE_RECORDS);
         fc_pack_uint(&arguments, record_type_mask(scope));
         err = fc_client_call(client, FC_VERB_RECORDS, &arguments, &in);
-        if (err == FC_E_FORMAT) /* a node of release 0.4 or earlier cannot select types */
-            return fc_client_records(client, add_record, download);
         if (err == FC_OK) {
             fc_unpack_array(&in, 2, 2);
             err = add_page(download, &in, &more);

@@ -6,6 +6,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "node/control/rpc/search/search_request.h"
+#include "node/control/rpc/write_request.h"
 #include "node/os/clock.h"
 #include "store/util/pack.h"
 #include "tests/bench/bench.h"
@@ -167,12 +169,15 @@ static void author_one(struct federation *fed, const struct fc_hash *participant
                        .size = offer.len,
                        .status = FC_STATUS_ACTIVE};
     struct fc_content content = {.key_hash = op.key_hash, .bytes = fc_buf_span(&offer)};
-    fc_pack_array(&arguments, 3);
-    fc_message_put_hash(&arguments, participant);
-    fc_pack_array(&arguments, 1);
-    fc_message_put_op(&arguments, &op);
-    fc_message_put_contents(&arguments, &content, 1);
-    bench_check(fc_client_call(fed->a.client, FC_VERB_AUTHOR, &arguments, NULL), "publish");
+    const struct fc_write write = {.asker = FC_ASKER_OWNER,
+                                   .participant = *participant,
+                                   .audience.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW,
+                                   .ops = &op,
+                                   .op_count = 1,
+                                   .contents = &content,
+                                   .content_count = 1};
+    const enum fc_verb verb = fc_write_pack(&write, &arguments);
+    bench_check(fc_client_call(fed->a.client, verb, &arguments, NULL), "publish");
     *key_hash = op.key_hash;
     fc_buf_finish(&key);
     fc_buf_finish(&offer);
@@ -198,13 +203,11 @@ static bool found(struct federation *fed, uint64_t number)
     struct fc_unpack in;
     char word[16];
     snprintf(word, sizeof word, "%06x", (unsigned)number);
-    fc_pack_array(&arguments, 4);
-    fc_pack_str(&arguments, fc_span_str(word));
-    fc_pack_uint(&arguments, 20);
-    fc_pack_uint(&arguments, 0);
-    fc_pack_str(&arguments, fc_span_str(""));
+    const struct fc_search_request request = {
+        .text = fc_span_str(word), .limit = 20, .demands_all_words = true};
+    fc_search_request_pack(&request, &arguments);
     bench_check(fc_client_call(fed->b.client, FC_VERB_SEARCH, &arguments, &in), "searching at b");
-    fc_unpack_array(&in, 7, 7);
+    fc_unpack_array(&in, FC_SEARCH_RESPONSE_FIELDS, FC_SEARCH_RESPONSE_FIELDS);
     uint64_t total = fc_unpack_uint(&in, UINT64_MAX);
     return total > 0;
 }

@@ -33,6 +33,8 @@ static void read_answers(struct fc_span bytes)
     uint32_t count;
     enum fc_err code;
     struct fc_span text, body;
+    enum fc_verb verb;
+    (void)!fc_service_parse(bytes, &verb, &body);
     (void)!fc_service_read(bytes, &code, &text, &body);
     fc_unpack_init(&in, bytes);
     fc_message_get_status(&in, &status);
@@ -58,12 +60,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (size == 0) {
         return 0;
     }
-    enum fc_verb verb = (enum fc_verb)(1 + data[0] % FC_VERB_BACKUP);
-    if (verb != FC_VERB_BACKUP) { /* it writes where it is told to, for its own user */
-        struct fc_buf arguments = {0};
-        fc_buf_append(&arguments, data + 1, size - 1);
-        (void)fc_test_home_call(&home, verb, &arguments, NULL);
-    }
+    enum fc_verb verb = (enum fc_verb)(1 + data[0] % FC_VERB_SEARCH);
+    struct fc_buf arguments = {0};
+    fc_buf_append(&arguments, data + 1, size - 1);
+    (void)fc_test_home_call(&home, verb, &arguments, NULL);
     if (fc_replica_writing(home.replica)) {
         abort();
     }

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "node/control/rpc/write_request.h"
 #include "node/state/home/keyfile.h"
 #include "store/kv/core/mem.h"
 #include "store/kv/lmdb/lmdb.h"
@@ -117,17 +118,20 @@ enum fc_err fc_test_home_author(struct fc_test_home *home, enum fc_verb verb, co
     struct fc_buf arguments = {0};
     struct fc_op op = {.kind = content ? FC_OP_PUT : FC_OP_DELETE, .status = FC_STATUS_ACTIVE};
     struct fc_content bytes = {0};
-    fc_pack_array(&arguments, 3);
-    fc_message_put_hash(&arguments, &home->party.id);
-    fc_pack_array(&arguments, key ? 1 : 0);
     if (key) {
         op.key = fc_span_str(key);
         op.media_type = content ? fc_span_str("application/json") : fc_span(NULL, 0);
         op.size = content ? strlen(content) : 0;
         bytes.key_hash = fc_key_hash(op.key);
         bytes.bytes = fc_span_str(content ? content : "");
-        fc_message_put_op(&arguments, &op);
     }
-    fc_message_put_contents(&arguments, &bytes, key && content ? 1 : 0);
-    return fc_test_home_call(home, verb, &arguments, body);
+    const struct fc_write write = {.asker = FC_ASKER_OWNER,
+                                   .participant = home->party.id,
+                                   .audience.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW,
+                                   .ops = &op,
+                                   .op_count = key ? 1 : 0,
+                                   .contents = &bytes,
+                                   .content_count = key && content ? 1 : 0,
+                                   .prepares = verb == FC_VERB_PREPARE};
+    return fc_test_home_call(home, fc_write_pack(&write, &arguments), &arguments, body);
 }

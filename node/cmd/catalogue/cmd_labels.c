@@ -216,12 +216,7 @@ static enum fc_exit show_all(struct listing *listing)
     const enum fc_err err = show_pages(listing);
     if (err != FC_OK) {
         fc_json_destroy(json);
-        /* A node of an earlier release rejects the request with FC_E_FORMAT. */
-        if (err != FC_E_FORMAT)
-            return fc_client_fail(cli, listing->client, err, "cannot list the labels");
-        fc_cli_warn(cli, "the running node is of a release that does not check labels: restart it "
-                         "with this one");
-        return fc_cli_exit(err);
+        return fc_client_fail(cli, listing->client, err, "cannot list the labels");
     }
 
     const bool includes_restricted = show_restricted(listing);

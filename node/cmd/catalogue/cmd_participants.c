@@ -85,8 +85,7 @@ static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *inp
         err = fc_client_participants(client, show, &listing);
     }
     if (err == FC_OK && listing.lacks_counts && !cli->json) {
-        fc_cli_note(cli, "stray entries are not counted until a node of this release has built the "
-                         "search index");
+        fc_cli_note(cli, "stray entries are not counted until the search index is built");
     }
     return err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, client, err, "participants");
 }

@@ -79,13 +79,11 @@ static enum fc_err save(struct work *work, struct fc_unpack *in)
 {
     struct fc_bundle bundle = {0};
     struct fc_buf bytes = {0};
-    uint32_t fields = fc_unpack_array(in, 3, 4);
+    fc_unpack_array(in, 4, 4);
     bundle.head_body = fc_unpack_bin(in, FC_RECORD_BYTES_MAX);
     bundle.ops = fc_unpack_bin(in, FC_OPS_BYTES_MAX);
     enum fc_err err = fc_message_get_contents(in, &bundle.contents, &bundle.content_count);
-    if (fields > 3) {
-        fc_unpack_uint(in, FC_OPS_MAX); /* how many operations update groups */
-    }
+    fc_unpack_uint(in, FC_OPS_MAX); /* how many operations update groups */
     if (err == FC_OK) {
         err = fc_unpack_end(in);
     }

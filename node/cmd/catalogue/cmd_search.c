@@ -16,6 +16,7 @@
 #include "node/control/render/show.h"
 #include "node/control/rpc/entry_warnings.h"
 #include "node/control/rpc/search/search_reasons.h"
+#include "node/control/rpc/search/search_request.h"
 #include "node/formats/vc_jwt/credential.h"
 #include "node/http/rows/machine_summary.h"
 #include "node/http/v1/search_form.h"
@@ -39,7 +40,6 @@ struct input {
     const char *declined[FC_QUERY_DECLINED_MAX];
     uint32_t declined_count;
     bool follow;
-    enum fc_ask_level level_min; /* an older node would search for the query's filters as text */
     struct fc_query_fault note;
     const char *interpret; /* "", "yes" or "no"; NULL if the option is absent */
     struct fc_sentence sentence;
@@ -122,23 +122,12 @@ struct shown {
     struct fc_hit_check check;
 };
 
-/* As far as the answer of an older node shows them. */
-static uint32_t warnings_without_check(const struct shown *shown)
-{
-    const uint64_t until_ms = shown->hit.valid_until_ms;
-    const bool expired = until_ms > 0 && until_ms < fc_clock_wall_ms();
-    const struct fc_credential credential = {
-        .period = expired ? FC_CREDENTIAL_EXPIRED : FC_CREDENTIAL_CURRENT,
-        .standing.state = shown->check.standing};
-    return fc_warnings_of_credential(&credential);
-}
-
 static void get_hit(struct fc_unpack *in, struct shown *shown)
 {
     struct fc_query_hit *out = &shown->hit;
     struct fc_query_origin *others = shown->others;
     *out = (struct fc_query_hit){0};
-    uint32_t fields = fc_unpack_array(in, 22, 35);
+    fc_unpack_array(in, FC_SEARCH_HIT_FIELDS, FC_SEARCH_HIT_FIELDS);
     out->participant = fc_message_get_hash(in);
     out->key_hash = fc_message_get_hash(in);
     out->key = fc_unpack_str(in, FC_KEY_BYTES_MAX);
@@ -161,70 +150,58 @@ static void get_hit(struct fc_unpack *in, struct shown *shown)
     out->others = others;
     out->other_count = fc_unpack_array(in, 0, FC_QUERY_OTHERS_MAX);
     for (uint32_t i = 0; i < out->other_count; i++) {
-        bool opened = fc_unpack_array(in, 4, 5) == 5;
+        fc_unpack_array(in, 5, 5);
         others[i].participant = fc_message_get_hash(in);
         others[i].key_hash = fc_message_get_hash(in);
         others[i].key = fc_unpack_str(in, FC_KEY_BYTES_MAX);
         others[i].member = fc_unpack_str(in, FC_TEXT_BYTES_MAX);
-        others[i].view = opened ? (uint32_t)fc_unpack_uint(in, UINT32_MAX) : 0;
+        others[i].view = (uint32_t)fc_unpack_uint(in, UINT32_MAX);
     }
     out->valid_until_ms = fc_unpack_uint(in, UINT64_MAX);
     shown->check = (struct fc_hit_check){
         .standing = (enum fc_standing_state)fc_unpack_uint(in, FC_STANDING_REVOKED)};
     out->reasons = shown->reasons;
-    out->reason_count = fields > 22 ? fc_reasons_unpack(in, shown->reasons) : 0;
-    out->verdict = (enum fc_verdict)(fields > 23 ? fc_unpack_uint(in, FC_VERDICT_PENDING) : 0);
-    out->view = fields > 24 ? (uint32_t)fc_unpack_uint(in, UINT32_MAX) : 0;
-    uint64_t signature = fields > 25 ? fc_unpack_uint(in, 1 + FC_CREDENTIAL_WRONG) : 0;
+    out->reason_count = fc_reasons_unpack(in, shown->reasons);
+    out->verdict = (enum fc_verdict)fc_unpack_uint(in, FC_VERDICT_PENDING);
+    out->view = (uint32_t)fc_unpack_uint(in, UINT32_MAX);
+    uint64_t signature = fc_unpack_uint(in, 1 + FC_CREDENTIAL_WRONG);
     shown->check.has_signature = signature > 0;
     shown->check.signature = (enum fc_credential_state)(signature > 0 ? signature - 1 : 0);
-    shown->check.warnings = fields > 26 ? (uint32_t)fc_unpack_uint(in, UINT32_MAX)
-                                        : warnings_without_check(shown);
-    if (fields > 27)
-        out->card = fc_unpack_bin(in, FC_RESPONSE_CARD_BYTES_MAX);
-    if (fields > 28)
-        out->attestations = fc_unpack_bin(in, FC_RESPONSE_BYTES_MAX);
-    if (fields > 29) {
-        out->monthly = fc_unpack_str(in, FC_RESPONSE_BYTES_MAX);
-        out->machine = fc_unpack_str(in, FC_RESPONSE_BYTES_MAX);
-        const uint64_t distance = fc_unpack_uint(in, UINT32_MAX);
-        out->has_distance = distance > 0;
-        out->distance_km = (uint32_t)(distance - out->has_distance);
-        out->more = (uint32_t)fc_unpack_uint(in, UINT32_MAX);
-        out->origin = (enum fc_offer_origin)fc_unpack_uint(in, FC_OFFER_COPY);
-        out->list = fc_unpack_str(in, FC_RESPONSE_BYTES_MAX);
-    }
+    shown->check.warnings = (uint32_t)fc_unpack_uint(in, UINT32_MAX);
+    out->card = fc_unpack_bin(in, FC_RESPONSE_CARD_BYTES_MAX);
+    out->attestations = fc_unpack_bin(in, FC_RESPONSE_BYTES_MAX);
+    out->monthly = fc_unpack_str(in, FC_RESPONSE_BYTES_MAX);
+    out->machine = fc_unpack_str(in, FC_RESPONSE_BYTES_MAX);
+    const uint64_t distance = fc_unpack_uint(in, UINT32_MAX);
+    out->has_distance = distance > 0;
+    out->distance_km = (uint32_t)(distance - out->has_distance);
+    out->more = (uint32_t)fc_unpack_uint(in, UINT32_MAX);
+    out->origin = (enum fc_offer_origin)fc_unpack_uint(in, FC_OFFER_COPY);
+    out->list = fc_unpack_str(in, FC_RESPONSE_BYTES_MAX);
     shown->check.now_ms = fc_clock_wall_ms();
 }
 
 /* The end of an answer, which says how complete it is. */
 struct progress {
-    bool by_verdict, has_rules, has_offers, by_attestation;
+    bool by_verdict, has_rules, by_attestation;
     uint64_t pending_verdicts, pending_offers, other_currencies;
     enum fc_issuers_state issuers;
     uint32_t caveats;
     struct fc_span unjudged; /* see search_unjudged.h */
 };
 
-static struct progress get_progress(struct fc_unpack *in, uint32_t fields)
+static struct progress get_progress(struct fc_unpack *in)
 {
-    struct progress progress = {.by_verdict = fields == 13 || fields >= 16, .has_offers = fields > 13};
-    if (progress.by_verdict) {
-        progress.has_rules = fc_unpack_uint(in, 1) == 1;
-        progress.pending_verdicts = fc_unpack_uint(in, UINT64_MAX);
-    }
-    if (progress.has_offers) {
-        progress.pending_offers = fc_unpack_uint(in, UINT64_MAX);
-        progress.by_attestation = fc_unpack_uint(in, 1) == 1;
-        progress.issuers = (enum fc_issuers_state)fc_unpack_uint(in, FC_ISSUERS_MALFORMED);
-    }
-    if (fields == 15 || fields == 17) {
-        const uint32_t items = fc_unpack_array(in, 2, 3);
-        progress.other_currencies = fc_unpack_uint(in, UINT64_MAX);
-        progress.caveats = (uint32_t)fc_unpack_uint(in, UINT32_MAX);
-        if (items > 2)
-            progress.unjudged = fc_unpack_str(in, FC_RESPONSE_BYTES_MAX);
-    }
+    struct progress progress;
+    progress.by_verdict = fc_unpack_uint(in, 1) == 1;
+    progress.has_rules = fc_unpack_uint(in, 1) == 1;
+    progress.pending_verdicts = fc_unpack_uint(in, UINT64_MAX);
+    progress.pending_offers = fc_unpack_uint(in, UINT64_MAX);
+    progress.by_attestation = fc_unpack_uint(in, 1) == 1;
+    progress.issuers = (enum fc_issuers_state)fc_unpack_uint(in, FC_ISSUERS_MALFORMED);
+    progress.other_currencies = fc_unpack_uint(in, UINT64_MAX);
+    progress.caveats = (uint32_t)fc_unpack_uint(in, UINT32_MAX);
+    progress.unjudged = fc_unpack_str(in, FC_RESPONSE_BYTES_MAX);
     return progress;
 }
 
@@ -244,10 +221,9 @@ static uint32_t get_also(struct fc_unpack *in, struct fc_query_also also[FC_QUER
 /* Only a facet that was asked for is answered. */
 static const char *get_facet_name(struct fc_unpack *in)
 {
-    const bool is_attribute = fc_unpack_array(in, 3, 4) == 4;
-    const enum fc_facet facet = fc_facet_numbered(fc_unpack_uint(in, FC_FACETS - 1));
-    const enum fc_attribute attribute = is_attribute ? fc_attribute_named(fc_unpack_str(in, 64)) : FC_ATTRIBUTES;
-    return attribute < FC_ATTRIBUTES ? fc_attributes[attribute].name : fc_facet_name(facet);
+    fc_unpack_array(in, 3, 3);
+    const uint64_t number = fc_unpack_uint(in, FC_FACETS + FC_ATTRIBUTES - 1);
+    return number < FC_FACETS ? fc_facet_name((enum fc_facet)number) : fc_attributes[number - FC_FACETS].name;
 }
 
 static struct fc_query_value get_value(struct fc_unpack *in)
@@ -570,8 +546,7 @@ static void print_also(const struct fc_query_also *also, uint32_t count)
 
 static enum fc_err print_answer(struct fc_cli *cli, struct fc_client *client, const struct input *input, struct fc_unpack *in)
 {
-    uint32_t fields = fc_unpack_array(in, 8, 17);
-    bool explained = fields > 8;
+    fc_unpack_array(in, FC_SEARCH_RESPONSE_FIELDS, FC_SEARCH_RESPONSE_FIELDS);
     uint64_t total = fc_unpack_uint(in, UINT64_MAX);
     bool at_most = fc_unpack_uint(in, 1) == 1;
     uint64_t entries = fc_unpack_uint(in, UINT64_MAX);
@@ -589,15 +564,13 @@ static enum fc_err print_answer(struct fc_cli *cli, struct fc_client *client, co
     struct fc_span next = fc_unpack_str(in, FC_QUERY_CURSOR_BYTES_MAX);
     struct fc_query_also also[FC_QUERY_ALSO_MAX];
     print_also(also, get_also(in, also));
-    if (explained) {
-        struct fc_query_filter filters[FC_QUERY_FILTERS];
-        uint32_t count = fc_filters_unpack(in, filters);
-        search_print_advice(filters, count, fc_unpack_uint(in, UINT64_MAX));
-        uint64_t loose = fc_unpack_uint(in, UINT64_MAX);
-        if (loose > 0)
-            printf("looser matches: %" PRIu64 " (add match:all to see them)\n", loose);
-    }
-    const struct progress progress = get_progress(in, fields);
+    struct fc_query_filter filters[FC_QUERY_FILTERS];
+    uint32_t count = fc_filters_unpack(in, filters);
+    search_print_advice(filters, count, fc_unpack_uint(in, UINT64_MAX));
+    uint64_t loose = fc_unpack_uint(in, UINT64_MAX);
+    if (loose > 0)
+        printf("looser matches: %" PRIu64 " (add match:all to see them)\n", loose);
+    const struct progress progress = get_progress(in);
     if (progress.by_verdict)
         search_print_pending(progress.has_rules, progress.pending_verdicts);
     print_offers_progress(&progress);
@@ -647,8 +620,7 @@ static struct fc_span own_language(void)
 static enum fc_err answer_json(struct fc_json *json, const struct input *input,
                                struct fc_unpack *in)
 {
-    uint32_t fields = fc_unpack_array(in, 8, 17);
-    bool explained = fields > 8;
+    fc_unpack_array(in, FC_SEARCH_RESPONSE_FIELDS, FC_SEARCH_RESPONSE_FIELDS);
     fc_json_object(json, NULL);
     fc_json_uint(json, "total", fc_unpack_uint(in, UINT64_MAX));
     fc_json_bool(json, "at_most", fc_unpack_uint(in, 1) == 1);
@@ -671,17 +643,15 @@ static enum fc_err answer_json(struct fc_json *json, const struct input *input,
     struct fc_query_also also[FC_QUERY_ALSO_MAX];
     fc_search_also_json(json, also, get_also(in, also));
     struct fc_query_filter filters[FC_QUERY_FILTERS];
-    fc_search_filters_json(json, filters, explained ? fc_filters_unpack(in, filters) : 0);
-    fc_json_uint(json, "truncated_entries", explained ? fc_unpack_uint(in, UINT64_MAX) : 0);
-    fc_json_uint(json, "loose_matches", explained ? fc_unpack_uint(in, UINT64_MAX) : 0);
-    const struct progress progress = get_progress(in, fields);
+    fc_search_filters_json(json, filters, fc_filters_unpack(in, filters));
+    fc_json_uint(json, "truncated_entries", fc_unpack_uint(in, UINT64_MAX));
+    fc_json_uint(json, "loose_matches", fc_unpack_uint(in, UINT64_MAX));
+    const struct progress progress = get_progress(in);
     fc_search_currencies_json(json, progress.other_currencies);
     fc_search_limits_json(json, progress.caveats);
     if (progress.by_verdict)
         fc_search_pending_json(json, progress.has_rules, progress.pending_verdicts);
-    if (progress.has_offers)
-        fc_search_offers_json(json, progress.pending_offers, progress.by_attestation,
-                              progress.issuers);
+    fc_search_offers_json(json, progress.pending_offers, progress.by_attestation, progress.issuers);
     fc_search_copy_unjudged(json, progress.unjudged, &input->note);
     if (input->interpret && strcmp(input->interpret, "no") != 0) {
         const struct fc_buf *text = input->sentence.is_read ? &input->typed : &input->query;
@@ -710,51 +680,6 @@ static enum fc_exit show(struct fc_cli *cli, struct fc_client *client, const str
 
 /* -- asking ------------------------------------------------------------------------------------ */
 
-enum { RELEASED_FACETS = 19 }; /* whose numbers a node of level FC_ASK_EXPLAINED knows */
-
-static bool has_newer_filter(const struct fc_query *query)
-{
-    bool has = query->sort == FC_QUERY_PRICE_UP || query->sort == FC_QUERY_PRICE_DOWN;
-    for (uint16_t i = 0; i < query->term_count; i++) {
-        const struct fc_query_term *term = &query->terms[i];
-        const struct fc_span value = fc_span(query->text + term->at, term->len);
-        const enum fc_facet facet = fc_field_facet(term->field);
-        has |= (unsigned)facet < FC_FACETS && fc_facets[facet].number >= RELEASED_FACETS;
-        has |= facet == FC_FACET_PRICE && (memchr(value.data, '/', value.len) ||
-                                           fc_span_eq(value, fc_span_str("on-request")));
-    }
-    return has;
-}
-
-static bool needs_market(const struct fc_query *query)
-{
-    for (uint16_t i = 0; i < query->term_count; i++) {
-        const struct fc_query_term *term = &query->terms[i];
-        const enum fc_attribute attribute = fc_field_attribute(term->field);
-        if (attribute >= FC_ATTRIBUTE_TRAFFIC && attribute < FC_ATTRIBUTES)
-            return true;
-        if (term->field == FC_QUERY_PRICE &&
-            fc_span_eq(fc_span(query->text + term->at, term->len), fc_span_str("interruptible")))
-            return true;
-    }
-    return query->currency != 0 || query->unstated != FC_QUERY_ANY ||
-           query->sort >= FC_QUERY_BY_ATTRIBUTE + 2 * FC_ATTRIBUTE_TRAFFIC;
-}
-
-static enum fc_ask_level level_needed(const struct fc_query *query)
-{
-    if (needs_market(query))
-        return FC_ASK_MARKET;
-    for (uint16_t i = 0; i < query->term_count; i++)
-        if (fc_query_is_machine(query->terms[i].field) || query->terms[i].field == FC_QUERY_ORIGIN ||
-            query->terms[i].field == FC_QUERY_LIST)
-            return FC_ASK_COSTS;
-    if (query->sort >= FC_QUERY_MONTHLY_UP ||
-        fc_query_has_field(query, FC_QUERY_MONTHLY) || fc_query_has_field(query, FC_QUERY_MIN_TERM))
-        return FC_ASK_COSTS;
-    return has_newer_filter(query) ? FC_ASK_CHECKED : FC_ASK_PLAIN;
-}
-
 static enum fc_err check_encoding(struct fc_cli *cli, struct input *input)
 {
     struct fc_query query;
@@ -775,52 +700,26 @@ static void read_note(struct fc_cli *cli, struct input *input)
     if (fc_query_parse(&query, fc_buf_span(&input->query), &input->note) == FC_OK && input->note.text[0])
         fc_cli_note(cli, "%s", input->note.text);
     input->asks_about_law = fc_query_is_about_law(&query);
-    input->level_min = input->collapse != FC_COLLAPSE_NONE ? FC_ASK_COSTS : level_needed(&query);
-}
-
-static void put_question(struct fc_buf *arguments, const struct input *input, struct fc_span query,
-                         bool together, enum fc_ask_level level)
-{
-    const uint32_t known = level >= FC_ASK_CHECKED ? FC_FACETS_ALL : (1u << RELEASED_FACETS) - 1;
-    fc_pack_array(arguments, 8 + (level > FC_ASK_PLAIN) + 2 * (level >= FC_ASK_COSTS) +
-                                 (level >= FC_ASK_MARKET));
-    fc_pack_str(arguments, query);
-    fc_pack_uint(arguments, input->limit);
-    fc_pack_uint(arguments, fc_facets_to_numbers(input->facets) & known);
-    fc_pack_str(arguments, fc_span_str(input->cursor ? input->cursor : ""));
-    fc_pack_uint(arguments, input->exact);
-    fc_pack_uint(arguments, together);
-    fc_pack_str(arguments, own_language());
-    fc_pack_array(arguments, input->declined_count);
-    for (uint32_t i = 0; i < input->declined_count; i++)
-        fc_pack_str(arguments, fc_span_str(input->declined[i]));
-    if (level > FC_ASK_PLAIN)
-        fc_pack_uint(arguments, level);
-    if (level < FC_ASK_COSTS)
-        return;
-    fc_pack_uint(arguments, input->collapse);
-    fc_pack_array(arguments, (uint32_t)__builtin_popcount(input->attributes));
-    for (unsigned i = 0; i < FC_ATTRIBUTES; i++)
-        if (input->attributes >> i & 1)
-            fc_pack_str(arguments, fc_span_str(fc_attributes[i].name));
-    if (level >= FC_ASK_MARKET)
-        fc_pack_uint(arguments, input->hides_supporting);
 }
 
 static enum fc_err ask(struct fc_client *client, const struct input *input, struct fc_span query,
                        bool together, struct fc_unpack *in)
 {
-    enum fc_err err = FC_E_BOUND;
-    for (int level = FC_ASK_MARKET; err == FC_E_BOUND && level >= FC_ASK_PLAIN; level--) {
-        struct fc_buf arguments = {0};
-        if (level < (int)input->level_min)
-            return FC_E_VERSION;
-        if (level == FC_ASK_WITHOUT_SUPPORTING && !input->hides_supporting)
-            continue;
-        put_question(&arguments, input, query, together, (enum fc_ask_level)level);
-        err = fc_client_call(client, FC_VERB_ASK, &arguments, in);
-    }
-    return err;
+    const struct fc_search_request request = {.text = query,
+                                              .limit = (uint32_t)input->limit,
+                                              .facets = input->facets,
+                                              .attributes = input->attributes,
+                                              .cursor = fc_span_str(input->cursor ? input->cursor : ""),
+                                              .language = own_language(),
+                                              .demands_all_words = input->exact,
+                                              .together = together,
+                                              .hide_supporting = input->hides_supporting,
+                                              .collapse = input->collapse,
+                                              .declined = input->declined,
+                                              .declined_count = input->declined_count};
+    struct fc_buf arguments = {0};
+    fc_search_request_pack(&request, &arguments);
+    return fc_client_call(client, FC_VERB_SEARCH, &arguments, in);
 }
 
 /* Makes `in` read a copy, because showing the hits makes further calls. */
@@ -831,39 +730,28 @@ static enum fc_err keep_answer(struct fc_unpack *in, struct fc_buf *copy)
     return fc_buf_check(copy);
 }
 
-static enum fc_exit refuse_older_node(struct fc_cli *cli)
-{
-    fc_cli_warn(cli, "the running node is of an older release, which lacks one of these filters: "
-                     "restart it");
-    return FC_EXIT_FAILED;
-}
-
 /* -- sentences --------------------------------------------------------------------------------- */
 
 /* Reads the start of an answer up to its hits. Returns their number, and sets `*total`. */
 static uint32_t get_hit_count(struct fc_unpack *in, uint64_t *total)
 {
-    fc_unpack_array(in, 8, 17);
+    fc_unpack_array(in, FC_SEARCH_RESPONSE_FIELDS, FC_SEARCH_RESPONSE_FIELDS);
     *total = fc_unpack_uint(in, UINT64_MAX);
     for (int i = 0; i < 3; i++)
         (void)fc_unpack_uint(in, UINT64_MAX);
     return fc_unpack_array(in, 0, FC_QUERY_LIMIT_MAX);
 }
 
-/* The interpreter's lookup. A node that lacks one of its filters has no match. */
+/* The interpreter's lookup. */
 static enum fc_err look_up(void *client, const char *text, uint32_t limit,
                            struct fc_sentence_found *found)
 {
-    struct fc_query query;
+    const struct input input = {.limit = limit, .exact = true};
     struct fc_unpack in;
     uint64_t total;
-    fc_query_init(&query);
-    enum fc_err err = fc_query_parse(&query, fc_span_str(text), NULL);
-    const struct input input = {.limit = limit, .exact = true, .level_min = level_needed(&query)};
-    if (err == FC_OK)
-        err = ask(client, &input, fc_span_str(text), false, &in);
+    const enum fc_err err = ask(client, &input, fc_span_str(text), false, &in);
     if (err != FC_OK)
-        return err == FC_E_VERSION ? FC_OK : err;
+        return err;
     const uint32_t hits = get_hit_count(&in, &total);
     found->has_match = total > 0;
     for (uint32_t i = 0; i < hits && in.err == FC_OK; i++) {
@@ -875,15 +763,8 @@ static enum fc_err look_up(void *client, const char *text, uint32_t limit,
     return in.err;
 }
 
-static bool can_convert(struct fc_client *client)
-{
-    const struct input probe = {.level_min = FC_ASK_MARKET};
-    struct fc_unpack in;
-    return ask(client, &probe, fc_span_str("key:none"), false, &in) != FC_E_VERSION;
-}
-
 /* Replaces the query by its reading, if it is a sentence and the user wants that. A script gets
- * what it has always got, and a note if a terminal would have read the sentence. */
+ * a search for the words, and a note if a terminal would have read the sentence. */
 static enum fc_err interpret(struct fc_cli *cli, struct fc_client *client, struct input *input)
 {
     char language[4];
@@ -893,7 +774,6 @@ static enum fc_err interpret(struct fc_cli *cli, struct fc_client *client, struc
     (void)snprintf(language, sizeof language, "%.*s", FC_SPAN_ARGS(own_language()));
     const struct fc_sentence_request request = {.text = fc_buf_span(&input->query),
                                                 .language = language,
-                                                .cannot_convert = !can_convert(client),
                                                 .lookup = look_up,
                                                 .ctx = client};
     const enum fc_err err = fc_interpret(&request, &input->sentence);
@@ -927,7 +807,7 @@ static enum fc_exit search(struct fc_cli *cli, struct input *input)
         return fc_cli_fail(cli, err, "cannot rebuild the search index");
     }
     fc_client_await_offers(client, FC_AWAIT_READ_US);
-    /* Programs that read the output have always been given every entry. */
+    /* Programs that read the output get every entry. */
     input->hides_supporting = !input->supporting && !cli->json && isatty(STDOUT_FILENO);
     err = interpret(cli, client, input);
     if (err == FC_OK) {
@@ -937,11 +817,8 @@ static enum fc_exit search(struct fc_cli *cli, struct input *input)
     struct fc_buf answer = {0};
     if (err == FC_OK)
         err = keep_answer(&in, &answer);
-    enum fc_exit status = FC_EXIT_OK;
-    if (err == FC_E_VERSION && input->level_min > FC_ASK_PLAIN)
-        status = refuse_older_node(cli);
-    else
-        status = err == FC_OK ? show(cli, client, input, &in) : fc_client_fail(cli, client, err, "search");
+    const enum fc_exit status =
+        err == FC_OK ? show(cli, client, input, &in) : fc_client_fail(cli, client, err, "search");
     fc_buf_finish(&answer);
     fc_client_close(client);
     return status;
@@ -987,7 +864,6 @@ static enum fc_err show_new(struct fc_cli *cli, struct fc_client *client,
 static enum fc_exit follow(struct fc_cli *cli, struct input *input)
 {
     struct fc_client *client = NULL;
-    struct fc_unpack in;
     if (check_encoding(cli, input) != FC_OK || fc_client_open(cli, &client) != FC_OK)
         return cli->status;
     /* Following needs no index, so a sentence stays as it is if it cannot be looked up. */
@@ -996,11 +872,8 @@ static enum fc_exit follow(struct fc_cli *cli, struct input *input)
         return fc_cli_fail(cli, FC_E_NOMEM, "search");
     }
     read_note(cli, input);
-    const struct input probe = {.level_min = input->level_min};
-    const bool older = input->level_min > FC_ASK_PLAIN && ask(client, &probe, fc_span_str(""), false, &in) == FC_E_VERSION;
     fc_client_close(client);
-    return older ? refuse_older_node(cli)
-                 : fc_search_follow(cli, fc_buf_span(&input->query), show_new);
+    return fc_search_follow(cli, fc_buf_span(&input->query), show_new);
 }
 
 /* "-beta", which getopt would take for options that there are not. */

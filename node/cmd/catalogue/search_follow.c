@@ -29,23 +29,21 @@ struct follow {
     sigset_t stop_signals;
 };
 
-/* Asks for the matches after the saved cursor. Earlier releases reject the `changes` position. */
+/* Asks for the matches after the saved cursor. */
 static enum fc_err send_request(const struct follow *follow, struct fc_client *client,
-                                bool with_changes, struct fc_unpack *in)
+                                struct fc_unpack *in)
 {
     struct fc_buf arguments = {};
-    fc_pack_array(&arguments, with_changes ? 6 : 5);
+    fc_pack_array(&arguments, 6);
     fc_pack_str(&arguments, follow->query);
     fc_pack_uint(&arguments, follow->epoch);
     fc_pack_uint(&arguments, follow->mark.index);
     fc_pack_uint(&arguments, follow->mark.version);
     fc_pack_bin(&arguments, fc_span(follow->mark.key_hash.b, 32));
-    if (with_changes) {
-        fc_pack_array(&arguments, 3);
-        fc_pack_uint(&arguments, follow->changes.epoch);
-        fc_pack_uint(&arguments, follow->changes.serial);
-        fc_pack_uint(&arguments, follow->changes.index);
-    }
+    fc_pack_array(&arguments, 3);
+    fc_pack_uint(&arguments, follow->changes.epoch);
+    fc_pack_uint(&arguments, follow->changes.serial);
+    fc_pack_uint(&arguments, follow->changes.index);
     return fc_client_call(client, FC_VERB_NEWS, &arguments, in);
 }
 
@@ -53,15 +51,12 @@ static enum fc_err send_request(const struct follow *follow, struct fc_client *c
 static enum fc_err fetch_matches(struct follow *follow, struct fc_client *client, bool *more)
 {
     struct fc_unpack in;
-    enum fc_err err = send_request(follow, client, true, &in);
-    if (err == FC_E_FORMAT) /* the node is of an earlier release */
-        err = send_request(follow, client, false, &in);
+    enum fc_err err = send_request(follow, client, &in);
     if (err != FC_OK)
         return err;
 
-    /* The reply is [epoch, index, version, key hash, more, matches], and optionally the `changes`
-     * position. */
-    const bool with_changes = fc_unpack_array(&in, 6, 7) == 7;
+    /* The reply is [epoch, index, version, key hash, more, matches, changes]. */
+    fc_unpack_array(&in, 7, 7);
     follow->epoch = fc_unpack_uint(&in, UINT64_MAX);
     follow->mark.index = fc_unpack_uint(&in, UINT64_MAX);
     follow->mark.version = fc_unpack_uint(&in, UINT64_MAX);
@@ -77,12 +72,10 @@ static enum fc_err fetch_matches(struct follow *follow, struct fc_client *client
         fc_buf_append(&follow->pending, key_hash.b, sizeof key_hash.b);
     }
 
-    if (with_changes) {
-        fc_unpack_array(&in, 3, 3);
-        follow->changes.epoch = fc_unpack_uint(&in, UINT64_MAX);
-        follow->changes.serial = (uint32_t)fc_unpack_uint(&in, UINT32_MAX);
-        follow->changes.index = (uint32_t)fc_unpack_uint(&in, UINT32_MAX);
-    }
+    fc_unpack_array(&in, 3, 3);
+    follow->changes.epoch = fc_unpack_uint(&in, UINT64_MAX);
+    follow->changes.serial = (uint32_t)fc_unpack_uint(&in, UINT32_MAX);
+    follow->changes.index = (uint32_t)fc_unpack_uint(&in, UINT32_MAX);
     err = fc_unpack_end(&in);
     if (err != FC_OK)
         return err;

@@ -45,7 +45,7 @@ static void print_fact(const char *filter)
         }
     }
     enum fc_query_field field;
-    const char *label = filter; /* a newer node may know more filters */
+    const char *label = filter;
     if (fc_query_field_find(fc_span_str(filter), &field) == FC_OK)
         label = fc_search_label_fact(fc_words_choose("en"), field);
     printf("\"%s\"", label);

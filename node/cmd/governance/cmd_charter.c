@@ -398,8 +398,9 @@ static enum fc_exit pin(struct fc_cli *cli, const struct input *input)
     enum fc_exit status = FC_EXIT_OK;
     if (fc_client_open(cli, &client) != FC_OK)
         return cli->status;
-    fc_pack_array(&arguments, 1);
+    fc_pack_array(&arguments, 2);
     fc_message_put_hash(&arguments, &hash);
+    fc_pack_uint(&arguments, false); /* the node must have it already */
     enum fc_err err = fc_client_call(client, FC_VERB_PIN, &arguments, NULL);
     if (err == FC_E_MISSING) {
         fc_cli_warn(cli, "this node has no charter with that hash; list its charters with fedcat "

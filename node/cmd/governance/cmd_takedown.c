@@ -115,11 +115,6 @@ static enum fc_exit write_records(struct fc_cli *cli, struct fc_client *client,
     enum fc_err err = FC_OK;
     if (status == FC_EXIT_OK && !input->lift)
         err = fc_takedowns_of_parts(client, ledger, &takedown, records);
-    if (err == FC_E_VERSION) {
-        fc_cli_warn(cli, "the running node is of an earlier release: it ignores blocks, and the "
-                         "parts of a dataset need their own takedowns");
-        err = FC_OK;
-    }
     if (status == FC_EXIT_OK && err == FC_OK)
         err = fc_takedowns_write(ledger, &takedown, records);
     if (err != FC_OK)

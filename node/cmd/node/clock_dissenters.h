@@ -4,8 +4,7 @@
 
 #include "node/control/cli/client.h"
 
-/* Prints a line for each, or with `json` adds the array `member` to an open object. A node of
- * release 0.6 or earlier names none. */
+/* Prints a line for each, or with `json` adds the array `member` to an open object. */
 void fc_clock_dissenters_report(struct fc_client *client, struct fc_json *json, const char *member);
 
 #endif

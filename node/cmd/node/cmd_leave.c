@@ -153,9 +153,6 @@ static enum fc_exit wait_for_peer(struct departure *departure)
         fc_cli_warn(departure->cli,
                     "the entries are deleted here, but no peer has confirmed that yet: "
                     "keep the node running, and run this command again");
-    else if (err == FC_E_FORMAT)
-        fc_cli_warn(departure->cli,
-                    "the node runs an older release: restart it, and run this command again");
     else
         return fc_client_fail(departure->cli, departure->wait.client, err,
                               "cannot compare with a peer");

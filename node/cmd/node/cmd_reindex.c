@@ -8,17 +8,13 @@
 
 static const char what[] = "entries indexed:";
 
-/* Of an index that is made beside the one that answers. Nodes that make none do not know the
- * question. */
+/* Of an index that is made beside the one that answers. */
 static enum fc_err ask_renewal(struct fc_client *client, bool *more, struct fc_index_progress *at)
 {
-    struct fc_buf arguments = {0};
     struct fc_unpack in;
-    fc_pack_array(&arguments, 1);
-    fc_pack_uint(&arguments, 1);
-    enum fc_err err = fc_client_call(client, FC_VERB_REINDEX, &arguments, &in);
+    enum fc_err err = fc_client_call(client, FC_VERB_INDEX_RENEWAL, NULL, &in);
     if (err != FC_OK)
-        return err == FC_E_FORMAT ? FC_OK : err;
+        return err;
     fc_unpack_array(&in, 3, 3);
     *more = fc_unpack_uint(&in, 1) == 1;
     at->done = fc_unpack_uint(&in, UINT64_MAX);

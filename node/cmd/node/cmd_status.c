@@ -198,7 +198,7 @@ static void refusals_text(const struct fc_message_status *status)
                status->core.refusing);
 }
 
-/* All zero if the node is stopped or an older release. */
+/* All zero if the node is stopped. */
 static struct fc_core_transfer transfer_fetch(struct fc_client *client)
 {
     struct fc_core_transfer transfer = {0};
@@ -342,7 +342,7 @@ struct fc_status_hubs {
     uint32_t count;
 };
 
-/* Asks the node for its named hubs. There are none if it is stopped or an older release. */
+/* Asks the node for its named hubs. There are none if it is stopped. */
 static void status_hubs_fetch(struct fc_client *client, struct fc_status_hubs *hubs)
 {
     struct fc_unpack in;
@@ -453,7 +453,7 @@ static void status_pending_json(struct fc_json *json, const struct fc_home *home
     fc_json_end(json);
 }
 
-/* The private views in `status`. A node of an earlier release has none. */
+/* The private views in `status`. */
 
 struct view {
     struct fc_span key, name, failure;

@@ -325,11 +325,10 @@ static enum fc_err repair_part(struct found *found, enum fc_verify_part part,
 {
     struct fc_buf arguments = {0};
     struct fc_unpack in;
-    fc_pack_array(&arguments, 3);
-    fc_pack_uint(&arguments, 1);
+    fc_pack_array(&arguments, 2);
     fc_pack_uint(&arguments, part);
     fc_message_put_hash(&arguments, participant);
-    enum fc_err err = fc_client_call(found->client, FC_VERB_VERIFY, &arguments, &in);
+    enum fc_err err = fc_client_call(found->client, FC_VERB_REPAIR_PART, &arguments, &in);
     return err == FC_OK ? add_answer(found, &in) : err;
 }
 

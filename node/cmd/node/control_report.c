@@ -29,8 +29,6 @@ void fc_control_report_fetch(struct fc_client *client, const struct fc_home *hom
     struct fc_charter charter;
     *out = (struct fc_control_report){};
     enum fc_err err = fc_client_charter(client, FC_CHARTER_LATEST, &bytes, nullptr);
-    if (err == FC_E_MISSING)
-        err = fc_client_charter(client, 0, &bytes, nullptr);
     if (err == FC_OK && fc_record_parse(fc_buf_span(&bytes), &record) == FC_OK &&
         fc_charter_parse(&record, &charter) == FC_OK) {
         fc_control_sentence(&charter, fc_words_choose("en"), out->sentence);

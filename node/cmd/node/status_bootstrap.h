@@ -15,7 +15,7 @@ struct fc_status_bootstrap {
     bool retired;                    /* the node was retired with its operator's feed key */
 };
 
-/* Asks the node for its report, which is empty if the node's release has none. Release it with
+/* Asks the node for its report, which is empty if the call fails. Release it with
  * fc_status_bootstrap_finish. */
 void fc_status_bootstrap_fetch(struct fc_client *client, struct fc_status_bootstrap *out);
 void fc_status_bootstrap_finish(struct fc_status_bootstrap *bootstrap);

@@ -11,7 +11,7 @@ struct fc_json_value *fc_status_conditions_fetch(struct fc_client *client);
 void fc_status_conditions_print(const struct fc_cli *cli, struct fc_client *client);
 
 /* Adds the members "last_backup" and "conditions" to an open object. The latter is null if the
- * running node is of an earlier release. */
+ * node cannot report them. */
 void fc_status_conditions_json(const struct fc_cli *cli, struct fc_client *client,
                                struct fc_json *json);
 

@@ -1,5 +1,4 @@
-/* The lines of `fedcat status` about settled charters and governance warnings. Nodes of release 0.4
- * and earlier report neither. */
+/* The lines of `fedcat status` about settled charters and governance warnings. */
 #ifndef FC_NODE_CMD_NODE_STATUS_GOVERNANCE_H
 #define FC_NODE_CMD_NODE_STATUS_GOVERNANCE_H
 

@@ -4,8 +4,7 @@
 
 #include "node/control/cli/client.h"
 
-/* Adds the alerts to the open object `json`, or prints them if that is NULL. Nodes of earlier
- * releases report none. */
+/* Adds the alerts to the open object `json`, or prints them if that is NULL. */
 void fc_status_labels_report(struct fc_client *client, struct fc_json *json);
 
 #endif

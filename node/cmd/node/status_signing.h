@@ -1,5 +1,5 @@
 /* What `fedcat status` shows of the signing gate, and of whether peers can reach the node. It shows
- * nothing for a stopped node, or one of release 0.5 or earlier. */
+ * nothing for a stopped node. */
 #ifndef FC_NODE_CMD_NODE_STATUS_SIGNING_H
 #define FC_NODE_CMD_NODE_STATUS_SIGNING_H
 

@@ -4,6 +4,7 @@
 
 #include "node/cmd/review/internal.h"
 #include "node/control/cli/client.h"
+#include "node/control/rpc/search/search_request.h"
 #include "store/util/append.h"
 
 /* Returns false unless the record is a certificate that gives a member another name. */
@@ -29,11 +30,9 @@ static enum fc_err count_copies(struct fc_client *client, const struct fc_certif
     fc_buf_text(&query, "\"");
 
     struct fc_buf arguments = {};
-    fc_pack_array(&arguments, 4);
-    fc_pack_str(&arguments, fc_buf_span(&query));
-    fc_pack_uint(&arguments, 0); /* no hits, */
-    fc_pack_uint(&arguments, 0); /* no facets */
-    fc_pack_str(&arguments, fc_span_str(""));
+    const struct fc_search_request request = {.text = fc_buf_span(&query),
+                                              .demands_all_words = true};
+    fc_search_request_pack(&request, &arguments);
     arguments.failed |= query.failed;
     fc_buf_finish(&query);
 
@@ -41,7 +40,7 @@ static enum fc_err count_copies(struct fc_client *client, const struct fc_certif
     const enum fc_err err = fc_client_call(client, FC_VERB_SEARCH, &arguments, &in);
     if (err != FC_OK)
         return err;
-    (void)fc_unpack_array(&in, 1, UINT32_MAX);
+    (void)fc_unpack_array(&in, FC_SEARCH_RESPONSE_FIELDS, FC_SEARCH_RESPONSE_FIELDS);
     *count = fc_unpack_uint(&in, UINT64_MAX);
     return in.err;
 }

@@ -456,7 +456,7 @@ static void tell_why(const struct fc_client *client, struct fc_span text, uint64
 static void write_request(const struct fc_client *client, enum fc_verb verb,
                           struct fc_span arguments, struct fc_buf *request)
 {
-    bool reads = verb == FC_VERB_ASK || verb == FC_VERB_LIST || verb == FC_VERB_FIND ||
+    bool reads = verb == FC_VERB_SEARCH || verb == FC_VERB_LIST || verb == FC_VERB_FIND ||
                  verb == FC_VERB_CONTENT || verb == FC_VERB_EXTRAS || verb == FC_VERB_VERDICT ||
                  verb == FC_VERB_LABELS;
     fc_buf_clear(request);
@@ -624,10 +624,7 @@ static enum fc_err receive_copy(struct fc_client *client, const char *path)
     enum fc_err err = fc_lmdb_draft_open(path, &fd);
     if (err != FC_OK)
         return err;
-    struct fc_buf arguments = {0};
-    fc_pack_array(&arguments, 1);
-    fc_pack_uint(&arguments, 1); /* unflushed rows may follow the pages */
-    err = fc_client_call(client, FC_VERB_COPY, &arguments, &first);
+    err = fc_client_call(client, FC_VERB_COPY, NULL, &first);
     struct fc_span part = fc_span(first.data, first.len);
     while (err == FC_OK && part.len > 0) {
         err = fc_file_write_all(fd, part);
@@ -641,14 +638,9 @@ static enum fc_err receive_copy(struct fc_client *client, const char *path)
 
 enum fc_err fc_client_backup(struct fc_client *client, const char *path)
 {
-    enum fc_err err = client->fd >= 0 ? receive_copy(client, path) : FC_E_FORMAT;
-    if (err != FC_E_FORMAT)
-        return err;
-    /* The store is open here, or the node runs a program that writes backups itself. */
-    struct fc_buf arguments = {0};
-    fc_pack_array(&arguments, 1);
-    fc_pack_str(&arguments, fc_span_str(path));
-    return fc_client_call(client, FC_VERB_BACKUP, &arguments, NULL);
+    client->text[0] = 0;
+    return client->fd >= 0 ? receive_copy(client, path)
+                           : fc_kv_backup(fc_replica_kv(client->replica), path);
 }
 
 enum fc_exit fc_client_fail(struct fc_cli *cli, const struct fc_client *client, enum fc_err err,

@@ -77,7 +77,7 @@ const char *fc_client_explain(const struct fc_client *client, enum fc_err err);
 enum fc_exit fc_client_fail(struct fc_cli *cli, const struct fc_client *client, enum fc_err err,
                             const char *what);
 
-/* Makes a store at `path`, absolute and new, that is a copy of this one. It is written with the
+/* Makes a store at `path`, which is new, that is a copy of this one. It is written with the
  * caller's rights: a running node hands the bytes over and need not reach the place. FC_E_KNOWN,
  * FC_E_FULL, FC_E_IO; FC_E_CORRUPT, and no copy, when the store is damaged. */
 enum fc_err fc_client_backup(struct fc_client *client, const char *path);
@@ -120,12 +120,11 @@ enum fc_err fc_client_entries_all(
 enum fc_err fc_client_entries(
     struct fc_client *client, const struct fc_hash *participant,
     enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry), void *ctx);
-/* The feed's stray entries (store/derived/strays/strays.h). A node of an earlier release reports
- * none. */
+/* The feed's stray entries (store/derived/strays/strays.h). */
 enum fc_err fc_client_strays(
     struct fc_client *client, const struct fc_hash *participant,
     enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry), void *ctx);
-/* As fc_strays_count. FC_E_AGAIN also if the node is of an earlier release. */
+/* As fc_strays_count. */
 enum fc_err fc_client_stray_count(struct fc_client *client,
                                   const struct fc_hash *participant, uint64_t *count);
 /* The entries under a key, in one feed or (NULL) in all. FC_E_MISSING. */

@@ -51,19 +51,7 @@ enum fc_err fc_client_charter(struct fc_client *client, uint64_t version, struct
 enum fc_err fc_client_status(struct fc_client *client, struct fc_message_status *out)
 {
     struct fc_unpack in;
-    enum fc_err err = fc_client_call(client, FC_VERB_HEALTH, NULL, &in);
-    if (err == FC_OK) {
-        fc_health_get_status(&in, out);
-        return fc_unpack_end(&in);
-    }
-    if (err == FC_E_FORMAT) /* the daemon is of an earlier release */
-        err = fc_client_call(client, FC_VERB_BASIC_HEALTH, NULL, &in);
-    if (err == FC_OK) {
-        fc_health_get_basic_status(&in, out);
-        return fc_unpack_end(&in);
-    }
-    if (err == FC_E_FORMAT)
-        err = fc_client_call(client, FC_VERB_STATUS, NULL, &in);
+    enum fc_err err = fc_client_call(client, FC_VERB_STATUS, NULL, &in);
     if (err == FC_OK) {
         fc_message_get_status(&in, out);
         err = fc_unpack_end(&in);
@@ -179,7 +167,7 @@ struct list {
 
 static void put_place(const struct list *list, struct fc_buf *arguments)
 {
-    fc_pack_array(arguments, list->participant ? 3 : 2);
+    fc_pack_array(arguments, list->verb == FC_VERB_PARTICIPANTS ? 2 : 3);
     if (list->participant) {
         fc_message_put_hash(arguments, list->participant);
     }
@@ -191,6 +179,9 @@ static void put_place(const struct list *list, struct fc_buf *arguments)
         fc_message_put_hash_or_nil(arguments, list->begun ? &list->last : NULL);
     }
     fc_pack_uint(arguments, PAGE_ITEMS);
+    if (list->verb == FC_VERB_RECORDS) {
+        fc_pack_uint(arguments, UINT32_MAX); /* of every type */
+    }
 }
 
 /* A page of strays may be empty although more follow, so the node says where it stopped. */
@@ -311,8 +302,7 @@ enum fc_err fc_client_strays(struct fc_client *client, const struct fc_hash *par
                         .take = take_entry,
                         .each.entry = each,
                         .ctx = ctx};
-    enum fc_err err = take_all(client, &list);
-    return err == FC_E_FORMAT && !list.begun ? FC_OK : err; /* it does not know the verb */
+    return take_all(client, &list);
 }
 
 enum fc_err fc_client_stray_count(struct fc_client *client, const struct fc_hash *participant,
@@ -325,7 +315,7 @@ enum fc_err fc_client_stray_count(struct fc_client *client, const struct fc_hash
     fc_message_put_hash(&arguments, participant);
     enum fc_err err = fc_client_call(client, FC_VERB_STRAY_COUNT, &arguments, &in);
     if (err != FC_OK) {
-        return err == FC_E_FORMAT ? FC_E_AGAIN : err;
+        return err;
     }
     fc_unpack_array(&in, 1, 1);
     if (fc_unpack_nil(&in)) {

@@ -1,6 +1,6 @@
 /* What commands ask a node about assembled and attested offers. In the background, a node completes
  * each offer with text from the entries that it links to (its supplement), and finds the labels and
- * register rows that attest it. A node of an earlier release does neither. */
+ * register rows that attest it. */
 #ifndef FC_NODE_CONTROL_CLI_CLIENT_OFFERS_H
 #define FC_NODE_CONTROL_CLI_CLIENT_OFFERS_H
 
@@ -16,7 +16,7 @@ bool fc_client_await_offers(struct fc_client *client, uint64_t timeout_us);
  * and one before a report on labels. */
 enum { FC_AWAIT_READ_US = 500 * 1000, FC_AWAIT_LABELS_US = 5 * 1000 * 1000 };
 
-/* Fetches an offer's supplement and attestations, replacing the contents of `out`. */
+/* Fetches an offer's supplement, attestations and provenance, replacing the contents of `out`. */
 enum fc_err fc_client_extras(struct fc_client *client, const struct fc_hash *participant,
                              const struct fc_hash *key_hash, struct fc_offer_extras *out);
 

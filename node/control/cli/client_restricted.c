@@ -36,8 +36,6 @@ enum fc_err fc_client_own_offers(struct fc_client *client, const struct fc_hash 
         fc_message_put_hash_or_nil(&arguments, first ? nullptr : &after);
         fc_pack_uint(&arguments, UINT16_MAX); /* the most offers to return */
         err = fc_client_call(client, FC_VERB_OWN_OFFERS, &arguments, &in);
-        if (err == FC_E_FORMAT && first)
-            return FC_OK; /* the node runs a release without restricted offers */
         /* Copy the page, because a call from `each` would overwrite the response. */
         if (err == FC_OK) {
             fc_buf_append(&page, in.data, in.len);
@@ -61,9 +59,8 @@ enum fc_err fc_client_own_offer(struct fc_client *client, const struct fc_hash *
     fc_message_put_hash(&arguments, participant);
     fc_message_put_hash(&arguments, key_hash);
     enum fc_err err = fc_client_call(client, FC_VERB_OWN_OFFER, &arguments, &in);
-    /* FC_E_FORMAT means that the node's release predates restricted offers, so it has none. */
     if (err != FC_OK)
-        return err == FC_E_FORMAT ? FC_E_MISSING : err;
+        return err;
     fc_own_offer_get(&in, &offer);
     err = fc_unpack_end(&in);
     if (err != FC_OK)

@@ -6,8 +6,7 @@
 #include "node/control/cli/client.h"
 #include "node/control/rpc/signing.h"
 
-/* With `confirms`, the operator's confirmation opens the gate first. A node of release 0.5 or
- * earlier has no gate, and answers FC_E_FORMAT. */
+/* With `confirms`, the operator's confirmation opens the gate first. */
 enum fc_err fc_client_signing(struct fc_client *client, bool confirms,
                               struct fc_signing_report *out);
 

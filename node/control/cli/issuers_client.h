@@ -16,13 +16,11 @@ enum fc_err fc_client_issuers(struct fc_client *client, const struct fc_hash *ma
 
 /* Fetches the issuers whose attestations the node accepts now (fc_issuers_in_force). Normally these
  * are the list in force. While two rival charters are in dispute, they are only the keys and
- * schemes that every later version of the list also grants. A node of an earlier release refuses
- * the call. */
+ * schemes that every later version of the list also grants. */
 enum fc_err fc_client_counting_issuers(struct fc_client *client, struct fc_issuers *out,
                                        struct fc_error *error);
 
-/* Fetches the list in force. This also works with a node of an earlier release, unless the charter
- * is disputed. `ledger` holds the node's records. */
+/* Fetches the list in force. `ledger` holds the node's records. */
 enum fc_err fc_client_issuers_in_force(struct fc_client *client, const struct fc_ledger *ledger,
                                        struct fc_issuers *out, struct fc_error *error);
 

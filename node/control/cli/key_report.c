@@ -30,12 +30,12 @@ static uint32_t open_report(struct fc_unpack *in, struct fc_span report)
 
 static bool read_row(struct fc_unpack *in, struct row *row)
 {
-    const bool has_certificate = fc_unpack_array(in, 4, 5) == 5;
+    fc_unpack_array(in, 5, 5);
     row->reason = (enum fc_key_reason)fc_unpack_uint(in, FC_KEY_REASON_COUNT - 1);
     struct fc_span key_name = fc_unpack_bin(in, FC_TEXT_BYTES_MAX);
     row->participant = fc_message_get_hash(in);
     row->name = fc_unpack_bin(in, FC_TEXT_BYTES_MAX);
-    row->certificate = has_certificate ? fc_message_get_hash(in) : (struct fc_hash){};
+    row->certificate = fc_message_get_hash(in);
     if (in->err != FC_OK)
         return false;
     fc_key_problem_text(row->reason, &row->certificate, row->message);

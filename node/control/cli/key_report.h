@@ -8,7 +8,7 @@
 #include "node/state/home/key_problems.h"
 #include "store/util/json/json.h"
 
-/* Appends the node's report, or nothing if the daemon is too old to make one. */
+/* Appends the node's report, or nothing if the call fails. */
 void fc_key_report_fetch(struct fc_client *client, struct fc_buf *report);
 void fc_key_report_print(struct fc_span report);
 

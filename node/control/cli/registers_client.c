@@ -1,10 +1,5 @@
 #include "node/control/cli/registers_client.h"
 
-static bool is_unknown_verb(enum fc_err err)
-{
-    return err == FC_E_FORMAT || err == FC_E_ARG;
-}
-
 static void pack_row(struct fc_buf *out, const struct fc_register_row *row)
 {
     fc_pack_array(out, 2 + row->company_numbers.count);
@@ -25,7 +20,7 @@ static enum fc_err request_holders(struct fc_client *client,
         pack_row(&arguments, requests[i].row);
     const enum fc_err err = fc_client_call(client, FC_VERB_ROW_HOLDERS, &arguments, &in);
     if (err != FC_OK)
-        return is_unknown_verb(err) ? FC_OK : err;
+        return err;
     fc_unpack_array(&in, count, count);
     for (uint32_t i = 0; i < count; i++)
         *requests[i].holder = fc_message_get_hash(&in);
@@ -62,7 +57,7 @@ enum fc_err fc_client_linked_digest(struct fc_client *client, const struct fc_ha
     fc_message_put_hash(&arguments, &key_hash);
     const enum fc_err err = fc_client_call(client, FC_VERB_LINKED_DIGEST, &arguments, &in);
     if (err != FC_OK)
-        return is_unknown_verb(err) ? FC_OK : err;
+        return err;
     fc_unpack_array(&in, 1, 1);
     *out = fc_message_get_hash(&in);
     return fc_unpack_end(&in);
@@ -74,7 +69,7 @@ enum fc_err fc_client_mirrors(struct fc_client *client, struct fc_mirrors *out)
     *out = (struct fc_mirrors){};
     enum fc_err err = fc_client_call(client, FC_VERB_MIRRORS, nullptr, &in);
     if (err != FC_OK)
-        return is_unknown_verb(err) ? FC_OK : err;
+        return err;
     fc_unpack_array(&in, 1, 1);
     const struct fc_span data = fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX);
     err = fc_unpack_end(&in);

@@ -1,5 +1,4 @@
-/* What whoever keeps a register asks a node. A node of an earlier release knows no holders, digests
- * or mirrors, which is not an error. All three return the errors of the call. */
+/* What whoever keeps a register asks a node. All three return the errors of the call. */
 #ifndef FC_NODE_CONTROL_CLI_REGISTERS_CLIENT_H
 #define FC_NODE_CONTROL_CLI_REGISTERS_CLIENT_H
 

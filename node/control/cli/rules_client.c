@@ -2,12 +2,6 @@
 
 #include "store/core/rules/section.h"
 
-/* A node of an earlier release refuses a verb that it does not know. */
-static bool is_unknown_verb(enum fc_err err)
-{
-    return err == FC_E_FORMAT || err == FC_E_VERSION || err == FC_E_BOUND || err == FC_E_ARG;
-}
-
 static void get_block(struct fc_unpack *in, struct fc_block *block)
 {
     fc_unpack_array(in, 8, 8);
@@ -42,7 +36,7 @@ enum fc_err fc_client_blocks(struct fc_client *client, const struct fc_hash *par
         fc_pack_uint(&arguments, offset);
         err = fc_client_call(client, FC_VERB_BLOCKS, &arguments, &in);
         if (err != FC_OK)
-            return is_unknown_verb(err) ? FC_OK : err;
+            return err;
         for (uint32_t left = page_begin(&in); left > 0 && err == FC_OK; left--, offset++) {
             struct fc_block block;
             get_block(&in, &block);
@@ -66,8 +60,6 @@ enum fc_err fc_client_mark_lifted(struct fc_client *client, struct fc_message_en
     fc_message_put_hash(&arguments, &entry->participant);
     fc_message_put_hash(&arguments, &entry->entry.key_hash);
     const enum fc_err err = fc_client_call(client, FC_VERB_LIFTED, &arguments, &in);
-    if (is_unknown_verb(err))
-        return FC_OK;
     if (err != FC_OK)
         return err;
     fc_unpack_array(&in, 1, 1);
@@ -85,7 +77,7 @@ enum fc_err fc_client_decision_details(struct fc_client *client, const struct fc
     fc_message_put_hash(&arguments, record);
     enum fc_err err = fc_client_call(client, FC_VERB_DECISION, &arguments, &in);
     if (err != FC_OK)
-        return is_unknown_verb(err) || err == FC_E_MISSING ? FC_OK : err;
+        return err == FC_E_MISSING ? FC_OK : err;
     fc_unpack_array(&in, 4, 4);
     out->received.time_ms = fc_unpack_uint(&in, UINT64_MAX);
     out->received.exact = fc_unpack_uint(&in, 1) == 1;
@@ -113,7 +105,7 @@ enum fc_err fc_client_covered(struct fc_client *client, const struct fc_hash *pa
         fc_message_put_hash_or_nil(&arguments, first ? nullptr : &entry.entry.key_hash);
         err = fc_client_call(client, FC_VERB_COVERED, &arguments, &in);
         if (err != FC_OK)
-            return is_unknown_verb(err) ? FC_E_VERSION : err;
+            return err;
         for (uint32_t left = page_begin(&in); left > 0 && err == FC_OK; left--) {
             fc_message_get_entry(&in, &entry);
             err = in.err == FC_OK ? each(ctx, &entry) : in.err;
@@ -153,8 +145,6 @@ static enum fc_err fetch_hash_in_force(struct fc_client *client, struct fc_hash 
 {
     struct fc_unpack in;
     enum fc_err err = fc_client_call(client, FC_VERB_RULESET, nullptr, &in);
-    if (is_unknown_verb(err))
-        return FC_E_MISSING; /* the node does not know the verb */
     if (err != FC_OK)
         return err;
     fc_unpack_array(&in, 1, 1);

@@ -27,7 +27,7 @@ typedef enum fc_err fc_block_each(void *ctx, const struct fc_block *block);
 
 /* Lists the blocks in order of participant and key hash. With `hosted`, lists only those of
  * participants whose feed key is in the node's home. Spans are valid during the callback, which
- * must not use the client. A node of an earlier release has no blocks. */
+ * must not use the client. */
 enum fc_err fc_client_blocks(struct fc_client *client,
                              const struct fc_hash *participant /* or NULL */, bool hosted,
                              fc_block_each *each, void *ctx);
@@ -38,17 +38,17 @@ enum fc_err fc_client_blocks(struct fc_client *client,
 enum fc_covered { FC_COVERED_ENTRY, FC_COVERED_PARTS, FC_COVERED_BLOCKED };
 
 /* Calls `each` for the entries of a participant's feed that `which` selects. The callback must not
- * use the client. Returns FC_E_VERSION if the node is of an earlier release. */
+ * use the client. */
 enum fc_err fc_client_covered(struct fc_client *client, const struct fc_hash *participant,
                               const struct fc_hash *key_hash, enum fc_covered which,
                               enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry),
                               void *ctx);
 
-/* Sets `entry->lifted`, which stays false if the node is of an earlier release. */
+/* Sets `entry->lifted`. */
 enum fc_err fc_client_mark_lifted(struct fc_client *client, struct fc_message_entry *entry);
 
 /* Fetches what the node knows about a governance record. `out->key` is valid until the next call.
- * The details are all zero if the node lacks the record or is of an earlier release. */
+ * The details are all zero if the node lacks the record. */
 enum fc_err fc_client_decision_details(struct fc_client *client, const struct fc_hash *record,
                                        struct fc_decision_details *out);
 
@@ -59,7 +59,7 @@ enum fc_err fc_client_section(struct fc_client *client, const struct fc_hash *ma
 
 /* Fetches the rule set with this hash, or the one in force if `hash` is NULL, and compiles it in
  * this process. The caller releases `*out`. Returns the errors of fc_ruleset_in_force and of the
- * call, and describes them in `error`. A node of an earlier release has no rule set. */
+ * call, and describes them in `error`. */
 enum fc_err fc_client_ruleset(struct fc_client *client, const struct fc_hash *hash,
                               struct fc_ruleset **out, struct fc_error *error);
 

@@ -49,9 +49,8 @@ static enum fc_err fetch_verdict(struct fc_client *client, const struct fc_messa
     fc_message_put_hash(&arguments, &entry->participant);
     fc_message_put_hash(&arguments, &entry->entry.key_hash);
     enum fc_err err = fc_client_call(client, FC_VERB_VERDICT, &arguments, &in);
-    /* A node of an earlier release refuses the verb with FC_E_FORMAT. */
     if (err != FC_OK)
-        return err == FC_E_FORMAT || err == FC_E_MISSING ? FC_OK : err;
+        return err == FC_E_MISSING ? FC_OK : err;
     fc_unpack_array(&in, 1, 1);
     err = fc_json_parse(fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX), verdict, nullptr);
     if (err == FC_OK && !fc_json_get_text(*verdict, "conforms")) {

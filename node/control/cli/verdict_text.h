@@ -5,8 +5,7 @@
 #include "node/control/cli/client.h"
 #include "store/derived/rules/verdict.h"
 
-/* Prints an entry's verdict and violations. Prints nothing if no rules are in force, or if the node
- * is of an earlier release. */
+/* Prints an entry's verdict and violations. Prints nothing if no rules are in force. */
 enum fc_err fc_verdict_print_entry(struct fc_client *client, const struct fc_message_entry *entry);
 
 /* Adds the same information to an open JSON object, as "conforms" and "validation". */

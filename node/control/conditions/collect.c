@@ -101,14 +101,14 @@ enum fc_err fc_conditions_of_service(struct fc_service *service, uint64_t now_ms
     struct fc_call call = {.service = service, .replica = service->replica, .now_ms = now_ms};
     struct fc_message_status status;
     struct fc_unpack in;
-    /* Call the handler of FC_VERB_HEALTH directly, without arguments, and parse its response. */
+    /* Call the handler of FC_VERB_STATUS directly, without arguments, and parse its response. */
     fc_unpack_init(&call.in, fc_span(nullptr, 0));
-    enum fc_err err = service->home ? fc_service_health(&call) : FC_E_MISSING;
+    enum fc_err err = service->home ? fc_service_status(&call) : FC_E_MISSING;
     if (err == FC_OK)
         err = fc_buf_check(&call.body);
     if (err == FC_OK) {
         fc_unpack_init(&in, fc_buf_span(&call.body));
-        fc_health_get_status(&in, &status);
+        fc_message_get_status(&in, &status);
         err = fc_unpack_end(&in);
     }
     if (err == FC_OK)

@@ -11,7 +11,7 @@ struct fc_condition_inputs {
     struct fc_replica *replica; /* the event loop's, or a reader's */
     /* the conditions that the daemon's tasks have raised; NULL if the node is stopped */
     struct fc_board *board;
-    const struct fc_message_status *status; /* from FC_VERB_HEALTH */
+    const struct fc_message_status *status; /* from FC_VERB_STATUS */
 };
 
 /* Runs all checks and adds the conditions that hold to `out`. A check that fails is reported as
@@ -20,7 +20,7 @@ struct fc_condition_inputs {
 void fc_conditions_collect(const struct fc_condition_inputs *inputs, struct fc_conditions *out);
 
 /* Like fc_conditions_collect, but gets the status from the service. Returns the errors of
- * FC_VERB_HEALTH. */
+ * FC_VERB_STATUS. */
 enum fc_err fc_conditions_of_service(struct fc_service *service, uint64_t now_ms,
                                      struct fc_conditions *out);
 

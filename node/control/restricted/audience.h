@@ -29,8 +29,7 @@ enum fc_group_action {
     FC_GROUP_MOVE_IN = 9,
 };
 
-/* The rights of whoever makes a request. Each level includes the ones before it. The numbers are
- * part of the request format. */
+/* The rights of whoever makes a request. Each level includes the ones before it. */
 enum fc_asker {
     FC_ASKER_STRANGER = 0,  /* may change nothing */
     FC_ASKER_PUBLISHER = 1, /* may change public entries, and send documents to a group */
@@ -58,16 +57,14 @@ struct fc_audience {
     struct fc_key reading_key; /* for FC_GROUP_READING_KEY and FC_GROUP_CONFIRM */
 };
 
-/* Whether a group, "public" or a group action was specified. Only then is the audience sent, as the
- * write request's sixth argument. */
+/* Whether a group, "public" or a group action was specified. */
 bool fc_audience_is_set(const struct fc_audience *audience);
 
-/* Appends [group or nil, is public, action, members, reading key]. */
+/* Appends [group or nil, is public, otherwise, action, members, reading key]. */
 void fc_audience_put(struct fc_buf *out, const struct fc_audience *audience);
 
 /* Reads what fc_audience_put wrote, and records errors in `in`. The group's name is copied into
- * `name`, to which `out->group` then points. `out->members` points into the request.
- * `out->otherwise` is not part of the encoding, and keeps its value. */
+ * `name`, to which `out->group` then points. `out->members` points into the request. */
 void fc_audience_get(struct fc_unpack *in, char name[FC_TEXT_BYTES_MAX + 1],
                      struct fc_audience *out);
 

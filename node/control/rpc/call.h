@@ -13,7 +13,6 @@ struct fc_call {
     size_t view_count;
     uint64_t now_ms;
     struct fc_unpack in; /* the arguments, past their array header */
-    uint32_t arguments;  /* how many */
     struct fc_buf body;
     char text[640]; /* what to say beside the code */
 };

@@ -10,14 +10,12 @@ struct problem_list {
 static void put_problem(void *ctx, const struct fc_key_problem *problem)
 {
     struct problem_list *list = ctx;
-    const bool has_certificate = problem->reason == FC_KEY_REASON_EXHAUSTED;
-    fc_pack_array(&list->items, has_certificate ? 5 : 4);
+    fc_pack_array(&list->items, 5);
     fc_pack_uint(&list->items, problem->reason);
     fc_pack_bin(&list->items, fc_span_str(problem->key_name));
     fc_message_put_hash(&list->items, &problem->participant);
     fc_pack_bin(&list->items, problem->name);
-    if (has_certificate)
-        fc_message_put_hash(&list->items, &problem->certificate);
+    fc_message_put_hash(&list->items, &problem->certificate);
     list->count++;
 }
 

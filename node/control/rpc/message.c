@@ -60,35 +60,22 @@ static const struct fc_member participant[] = {FIXED(id),
                                                U64(feed.deletes_from),
                                                U64(feed.missing),
                                                U64(feed.accepted_ms),
+                                               NUMBER(imposed.what, FC_IMPOSED_REPLACED_KEY),
+                                               FIXED(imposed.certificate),
+                                               U64(imposed.since_ms),
+                                               FLAG(imposed.is_current),
                                                {0}};
 #undef OF
 
-#define OF fc_message_imposed
-static const struct fc_member imposed[] = {NUMBER(what, FC_IMPOSED_REPLACED_KEY),
-                                           FIXED(certificate),
-                                           U64(since_ms),
-                                           FLAG(is_current),
-                                           {0}};
-#undef OF
-
-/* The mark is a last, optional field, because releases up to 0.4 have none. */
 void fc_message_put_participant(struct fc_buf *out, const struct fc_message_participant *in)
 {
-    const bool is_marked = in->imposed.what != FC_IMPOSED_NOTHING;
-    fc_pack_array(out, fc_fields_count(participant) + is_marked);
-    fc_fields_put(out, participant, in);
-    if (is_marked)
-        fc_fields_pack(out, imposed, &in->imposed);
+    fc_fields_pack(out, participant, in);
 }
 
 void fc_message_get_participant(struct fc_unpack *in, struct fc_message_participant *out)
 {
     *out = (struct fc_message_participant){0};
-    const uint32_t count = fc_fields_count(participant);
-    const bool is_marked = fc_unpack_array(in, count, count + 1) > count;
-    fc_fields_get(in, participant, out);
-    if (is_marked)
-        fc_fields_unpack(in, imposed, &out->imposed);
+    fc_fields_unpack(in, participant, out);
     out->feed.participant = out->id;
 }
 
@@ -111,23 +98,18 @@ static const struct fc_member entry[] = {FIXED(participant),
                                          TEXT(entry.key, FC_KEY_BYTES_MAX),
                                          NUMBER(entry.state, FC_CONTENT_REFUSED),
                                          FLAG(hidden),
+                                         FLAG(opened),
                                          {0}};
 #undef OF
 
 void fc_message_put_entry(struct fc_buf *out, const struct fc_message_entry *in)
 {
-    if (in->opened)
-        fc_pack_array(out, 1);
     fc_fields_pack(out, entry, in);
 }
 
 void fc_message_get_entry(struct fc_unpack *in, struct fc_message_entry *out)
 {
-    struct fc_unpack inside = *in;
-    fc_unpack_array(&inside, 1, 1);
-    *out = (struct fc_message_entry){.opened = inside.err == FC_OK};
-    if (out->opened)
-        *in = inside;
+    *out = (struct fc_message_entry){0};
     fc_fields_unpack(in, entry, out);
 }
 
@@ -275,6 +257,20 @@ static void get_endings(struct fc_unpack *in, void *member)
         fc_fields_unpack(in, ending, &status->endings[i]);
 }
 
+static void put_verdicts(struct fc_buf *out, const void *member)
+{
+    const struct fc_message_status *status = member;
+    for (size_t i = 0; i < FC_VERDICTS; i++)
+        fc_pack_uint(out, status->health.verdicts.entries[i]);
+}
+
+static void get_verdicts(struct fc_unpack *in, void *member)
+{
+    struct fc_message_status *status = member;
+    for (size_t i = 0; i < FC_VERDICTS; i++)
+        status->health.verdicts.entries[i] = fc_unpack_uint(in, UINT64_MAX);
+}
+
 #define OF fc_message_status
 static const struct fc_member status[] = {TEXT(version, FC_TEXT_BYTES_MAX),
                                           FIXED(federation),
@@ -289,7 +285,11 @@ static const struct fc_member status[] = {TEXT(version, FC_TEXT_BYTES_MAX),
                                           U32(core.open),
                                           U32(core.dialling),
                                           U32(core.in_sync_with),
+                                          U32(core.current_with),
+                                          U32(core.feeds_waiting),
+                                          U32(core.refusing),
                                           U32(core.loading),
+                                          U64(core.rollbacks),
                                           U64(started_ms),
                                           U64(now_ms),
                                           U64(digest.feeds),
@@ -339,6 +339,15 @@ static const struct fc_member status[] = {TEXT(version, FC_TEXT_BYTES_MAX),
                                           U64(certificate_ms),
                                           U64(ending_total),
                                           {FC_MEMBER_OWN, 1, 0, 0, put_endings, get_endings},
+                                          NUMBER(health.membership, FC_MEMBERSHIP_REVOKED),
+                                          FLAG(health.expects_peers),
+                                          FLAG(health.left),
+                                          FLAG(health.restored),
+                                          U64(health.lapsed),
+                                          FIXED(health.verdicts.rules),
+                                          {FC_MEMBER_OWN, FC_VERDICTS, 0, 0, put_verdicts,
+                                           get_verdicts},
+                                          U64(new_nodes),
                                           {0}};
 #undef OF
 

@@ -41,7 +41,7 @@ struct fc_message_entry {
     struct fc_hash participant;
     struct fc_entry entry; /* without its salt */
     bool hidden;           /* by a freeze */
-    bool opened;           /* a restricted offer from a private view; sent as [ENTRY] */
+    bool opened;           /* a restricted offer from a private view */
     bool lifted;           /* see fc_withheld_is_lifted; not sent, but asked for with LIFTED */
 };
 void fc_message_put_entry(struct fc_buf *out, const struct fc_message_entry *in);
@@ -118,7 +118,8 @@ struct fc_message_status {
     uint64_t ending_total;   /* of the participants hosted here; the first ones are below */
     uint32_t ending_count;
     struct fc_message_ending endings[FC_MESSAGE_ENDINGS_MAX];
-    struct fc_health health; /* only in the response to HEALTH */
+    struct fc_health health;
+    uint64_t new_nodes; /* seen in the name of its operator or of a hosted participant */
 };
 void fc_message_put_status(struct fc_buf *out, const struct fc_message_status *in);
 void fc_message_get_status(struct fc_unpack *in, struct fc_message_status *out);

@@ -32,26 +32,24 @@ enum fc_err fc_service_pending_offers(struct fc_call *call)
     return err;
 }
 
-/* Handles EXTRAS, which returns an offer's supplement (the facts that it takes from linked entries)
- * and its attestations. With a third argument of 1, it adds who speaks in the offer. */
+/* Handles EXTRAS, which returns an offer's supplement (the facts that it takes from linked
+ * entries), its attestations, and who speaks in the offer. */
 enum fc_err fc_service_extras(struct fc_call *call)
 {
     const struct fc_hash participant = fc_message_get_hash(&call->in);
     const struct fc_hash key_hash = fc_message_get_hash(&call->in);
-    const bool with_provenance = call->arguments > 2 && fc_unpack_uint(&call->in, 1) == 1;
     struct fc_offer_extras extras = {};
     struct fc_buf content = {};
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK)
         err = fc_offer_extras_get(call->replica, &participant, &key_hash, &extras);
-    if (err == FC_OK && with_provenance &&
+    if (err == FC_OK &&
         fc_replica_content(call->replica, &participant, &key_hash, &content) == FC_OK)
         err = fc_offer_provenance_get(call->replica, &participant, fc_buf_span(&content), &extras);
-    fc_pack_array(&call->body, 2 + with_provenance);
+    fc_pack_array(&call->body, 3);
     fc_pack_bin(&call->body, fc_buf_span(&extras.supplement));
     fc_pack_bin(&call->body, fc_buf_span(&extras.attestations));
-    if (with_provenance)
-        fc_pack_bin(&call->body, fc_buf_span(&extras.provenance));
+    fc_pack_bin(&call->body, fc_buf_span(&extras.provenance));
     fc_buf_finish(&content);
     fc_offer_extras_finish(&extras);
     return err;

@@ -105,7 +105,7 @@ static enum fc_err handle(struct fc_service *service, struct fc_span request, ui
         return fc_buf_check(response);
     }
     fc_unpack_init(&call.in, arguments);
-    call.arguments = fc_unpack_array(&call.in, 0, ARGUMENTS_MAX);
+    fc_unpack_array(&call.in, 0, ARGUMENTS_MAX);
     err = verbs[verb].handle(&call);
     if (err == FC_OK) {
         err = fc_buf_check(&call.body);
@@ -149,7 +149,7 @@ static enum fc_err attempt(struct fc_service *service, struct fc_span request, u
  * earlier one counts too: the request may be a repetition of it. */
 static bool may_take_effect(struct fc_service *service, enum fc_verb verb)
 {
-    if (verb == FC_VERB_AUTHOR || verb == FC_VERB_AUTHOR_FOR) {
+    if (verb == FC_VERB_AUTHOR) {
         return service->signed_change.version > 0 ||
                fc_author_is_ahead(service->home, service->replica);
     }

@@ -52,7 +52,7 @@ enum {
     X(HISTORY, history, 10, false)              /* [participant, below, max] -> [[[head record,    \
                                                    ops]...], more] */                              \
     X(PROVE, prove, 11, false)                  /* [participant, key] -> [proof] */                \
-    X(RECORDS, records, 12, false)              /* [after index, max, optional type mask] ->       \
+    X(RECORDS, records, 12, false)              /* [after index, max, type mask] ->                \
                                                    [[[index, type, record]...], more] */           \
     X(RECORD, record, 13, false)                /* [hash] -> [record] */                           \
     X(CHARTER, charter, 14, false)              /* [version, 0: in force] -> [record, disputed] */ \
@@ -60,55 +60,36 @@ enum {
                                                    [endpoint...]]...], [record...]] */             \
     X(SUBMIT_RECORD, submit_record, 16, true)   /* [record] -> [hash, type] */                     \
     X(SUBMIT_DELTA, submit_delta, 17, true)     /* [delta, [CONTENT...]] -> [version] */           \
-    X(AUTHOR, author, 18, true)                 /* [participant, [OP...], [CONTENT...]],           \
-                                                   perhaps a CONDITION or nil, and then whether    \
-                                                   puts set the status of what is there ->         \
-                                                   [version, ops] */                               \
-    X(PREPARE, prepare, 19, true)               /* the same -> [head body, ops, [CONTENT...]] */   \
+    X(AUTHOR, author, 18, true)                 /* as fc_write_pack -> [version, ops] */           \
+    X(PREPARE, prepare, 19, true)               /* the same -> [head body, ops, [CONTENT...],      \
+                                                   how many ops the node added] */                 \
     X(TAKEDOWN_LOCAL, takedown_local, 20, true) /* [participant, H(key), reason, on] -> [] */      \
-    X(PIN, pin, 21, true)                       /* [charter hash], perhaps with 1 to pin it when   \
-                                                   it arrives -> [] */                             \
-    X(VERIFY, verify, 22, true)                 /* [repair], or [1, part, participant or zero] of  \
-                                                   store/maintenance/repair_steps.h -> [[[text, participant,   \
-                                                   H(key), repaired]...], n] */                    \
-    X(BACKUP, backup, 23, false)                /* [absolute path] -> [] */                        \
-    X(SEARCH, search, 24, false)                /* [query, limit, facets, cursor] -> [total, at    \
-                                                   most, entries, as of, [HIT...], [[facet,        \
-                                                   [[value, name, count]...], others]...],         \
-                                                   cursor] (store/search/run/query.h) */                \
+    X(PIN, pin, 21, true)                       /* [charter hash, whether to pin it when it        \
+                                                   arrives] -> [] */                               \
+    X(VERIFY, verify, 22, true)                 /* [repair] -> [[[text, participant, H(key),       \
+                                                   repaired]...], n] */                            \
+    X(REPAIR_PART, repair_part, 23, true)       /* [part, participant or zero] -> as VERIFY        \
+                                                   (store/maintenance/repair_steps.h) */           \
+    X(SEARCH, search, 24, false)                /* as fc_search_request_pack -> [total, at most,   \
+                                                   entries, as of, [hit...], ...]; see put_result  \
+                                                   in node/control/rpc/search/search.c */          \
     X(REINDEX, reindex, 25, false)              /* [] -> [entries]; in transactions of its own. A  \
-                                                   running node only begins. [1] -> [a second is   \
-                                                   filled, entries done, of how many]; of one that \
-                                                   searches wait for, STATUS says that */          \
-    X(COPY, copy, 26, false)                    /* [1] -> of a running node, the store as          \
+                                                   running node only begins */                     \
+    X(COPY, copy, 26, false)                    /* [] -> of a running node, the store as           \
                                                    fc_kv_copy writes it: no array but bytes, in    \
                                                    as many responses as it takes; the last has     \
-                                                   none. [] takes no unflushed rows */             \
-    X(ASK, ask, 27, false)                      /* [query, limit, facets, cursor, whether all      \
-                                                   words are demanded, whether what holds the same \
-                                                   is one hit, language or "", [word not to be     \
-                                                   looked for...]] -> as SEARCH, each HIT with     \
-                                                   whether it is partial, and [[participant,       \
-                                                   H(key), key, name]...] who else has it, until   \
-                                                   when it is valid, and whether its credential    \
-                                                   was taken back; then [[typed, word,             \
-                                                   language]...]. With a ninth argument 1, \
- each HIT ends with its reasons, and the answer with the suggested filters \
- and the number of truncated entries; with 2, each HIT also with its signature, warnings, \
- card and attestations, and the answer with what is pending; for 3, see search_reasons.h */      \
-    X(NEWS, news, 28, false)                    /* [query, epoch, index, version, H(key)] -> [the  \
-                                                   same four to go on from, more, [[participant,   \
-                                                   H(key)]...]]: what came since that the query    \
-                                                   finds; of another epoch: from now on. With a    \
-                                                   position in the changes of offers as a sixth,   \
-                                                   also those, and the next position at the end */ \
+                                                   none */                                         \
+    X(INDEX_RENEWAL, index_renewal, 27, false)  /* [] -> [a second index is being filled, entries  \
+                                                   done, of how many]; of one that searches wait   \
+                                                   for, STATUS says that */                        \
+    X(NEWS, news, 28, false)                    /* [query, epoch, index, version, H(key), position \
+                                                   in the changes of offers] -> [the same four to  \
+                                                   go on from, more, [[participant, H(key)]...],   \
+                                                   position]: what came since that the query       \
+                                                   finds; of another epoch: from now on */         \
     X(BOOTSTRAP_REPORT, bootstrap_report, 29, false) /* [] -> [JSON or empty, revocation or nil] */\
-    X(BASIC_HEALTH, basic_health, 40, false)    /* [] -> [membership, expects peers, ..., STATUS] */ \
-    X(HEALTH, health, 45, false)                /* [] -> [peers that it is current with, feeds     \
-                                                   that wait for disk space, BASIC_HEALTH] */      \
     X(KEY_PROBLEMS, key_problems, 41, false)    /* [] -> [[reason, key name, participant,          \
-                                                   its name]...] */                                \
-    X(METRICS, metrics, 42, false)              /* [] -> [rollbacks, new nodes, HEALTH] */         \
+                                                   its name, certificate]...] */                   \
     X(TRANSFER, transfer, 43, false)            /* [] -> [feeds complete, known, entries received, \
                                                    expected] */                                    \
     X(CONDITIONS, conditions, 44, false)        /* [] -> [JSON: what needs the operator] */        \
@@ -116,8 +97,8 @@ enum {
     X(HELLO, hello, 31, false)                  /* [] -> []; shows that the releases are equal */  \
     X(BLOCKS, blocks, 60, false)                /* [participant or nil, hosted only, skip] ->      \
                                                    [[block...], more] */                           \
-    X(COVERED, covered, 61, false)              /* [participant, H(key) or nil, scan, after or     \
-                                                   nil] -> [[ENTRY...], more] */                   \
+    X(COVERED, covered, 61, false)              /* [participant, H(key), its parts instead, after  \
+                                                   or nil] -> [[ENTRY...], more] */                \
     X(LIFTED, lifted, 100, false)               /* [participant, H(key)] -> [is lifted] */         \
     X(STRAYS, strays, 65, false)                /* [participant, cursor or nil, max] ->            \
                                                    [[[ENTRY...], more], cursor] */                 \
@@ -140,8 +121,8 @@ enum {
                                                    member that each is, or zero...] */             \
     X(LINKED_DIGEST, linked_digest, 99, false)  /* [participant, H(key)] -> [digest or zero] */    \
     X(PENDING_OFFERS, pending_offers, 73, false) /* [] -> [about how many wait for a batch] */     \
-    X(EXTRAS, extras, 74, false)                /* [participant, H(key), 1?] -> [supplement,       \
-                                                   attestations, provenance?] */                        \
+    X(EXTRAS, extras, 74, false)                /* [participant, H(key)] -> [supplement,           \
+                                                   attestations, provenance] */                    \
     X(LABELS, labels, 75, false)                /* [participant, source, position] -> [[[key or    \
                                                    "", attestations]...], more, source, position] */ \
     X(LABEL_ALERTS, label_alerts, 76, false)    /* [participants (none: the local ones),           \
@@ -149,8 +130,6 @@ enum {
     X(GOVERNANCE, governance, 78, false)        /* [] -> [JSON: what is settled, and warnings] */  \
     X(LABEL_LOSSES, label_losses, 77, false)    /* [participant, [CHANGE...]] -> [0 if none of     \
                                                    its offers is attested, LOSSES] */              \
-    X(AUTHOR_FOR, author_for, 80, true)         /* the five of AUTHOR, AUDIENCE -> as AUTHOR */    \
-    X(PREPARE_FOR, prepare_for, 81, true)       /* the same -> as PREPARE, + extra ops */          \
     X(OWN_OFFERS, own_offers, 82, false)        /* as LIST -> [[OWN_OFFER...], more] */            \
     X(OWN_OFFER, own_offer, 83, false)          /* [participant, H(real key)] -> OWN_OFFER */      \
     X(GROUPS, groups, 84, false)                /* [participant] -> [[name...]] */                 \
@@ -159,10 +138,10 @@ enum {
     X(KEY_GAPS, key_gaps, 88, false)            /* [] -> [[gap, id, name]...] */                   \
     X(OWN_EXPORT, own_export, 89, false)        /* [participant, after or nil] -> [NDJSON, count,  \
                                                    failed, a problem, last or nil at the end] */   \
-    X(AS_READER, as_reader, 90, false)          /* [participant, verb, arguments] -> as ASK, LIST, \
-                                                   FIND, CONTENT, EXTRAS or VERDICT, with the      \
-                                                   offers that its reading keys open; as LABELS,   \
-                                                   with only those */                              \
+    X(AS_READER, as_reader, 90, false)          /* [participant, verb, arguments] -> as SEARCH,    \
+                                                   LIST, FIND, CONTENT, EXTRAS or VERDICT, with    \
+                                                   the offers that its reading keys open; as       \
+                                                   LABELS, with only those */                      \
     X(VIEWS, views, 91, false)                  /* [] -> [[[key name, participant, its name,       \
                                                    entries, damaged, waiting, backlog, ready,      \
                                                    failure]...], 0] */                             \
@@ -280,8 +259,7 @@ enum fc_err fc_service_look(struct fc_service *service, struct fc_span request,
                             uint64_t now_ms, struct fc_buf *response);
 
 /* As the version in CHARTER, asks for the latest undisputed charter, even if it is not in force here
- * yet. A new node gets the charters from `join`, but their carry lists only once it is admitted. An
- * earlier release answers FC_E_MISSING. */
+ * yet. A new node gets the charters from `join`, but their carry lists only once it is admitted. */
 #define FC_CHARTER_LATEST UINT64_MAX
 
 #endif

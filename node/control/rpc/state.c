@@ -90,13 +90,12 @@ static enum fc_err put_arrival(void *ctx, const struct fc_arrival *arrival)
     return FC_OK;
 }
 
-/* An optional third argument selects the types of record, as for fc_replica_arrivals_of. */
+/* The third argument selects the types of record, as for fc_replica_arrivals_of. */
 enum fc_err fc_service_records(struct fc_call *call)
 {
     uint64_t after = fc_unpack_uint(&call->in, UINT64_MAX);
     struct fc_page page = {.call = call, .max = (uint32_t)fc_unpack_uint(&call->in, UINT16_MAX)};
-    const uint32_t types =
-        call->arguments > 2 ? (uint32_t)fc_unpack_uint(&call->in, UINT32_MAX) : UINT32_MAX;
+    const uint32_t types = (uint32_t)fc_unpack_uint(&call->in, UINT32_MAX);
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK)
         err = fc_replica_arrivals_of(call->replica, types, after, put_arrival, &page);

@@ -107,6 +107,7 @@ static enum fc_err put_status(struct fc_call *call, const struct fc_snapshot *sn
         .started_ms = service->started_ms,
         .now_ms = call->now_ms,
         .clock = service->clock,
+        .new_nodes = service->new_nodes,
         .used_bytes = snapshot->store.used_bytes,
         .map_bytes = snapshot->store.map_bytes,
     };
@@ -114,7 +115,12 @@ static enum fc_err put_status(struct fc_call *call, const struct fc_snapshot *sn
         status.store_fault = fc_span_str(fc_address_space_err_text(service->store_fault));
     describe_federation(service, &status);
     describe_certificates(service, call->now_ms, &status);
-    enum fc_err err = describe_store(call->replica, &status);
+    enum fc_err err = fc_health_describe(service, &status.health);
+    /* The service remembers the operator that it once had, but a non-member has none. */
+    if (status.health.membership == FC_MEMBERSHIP_NONE)
+        status.operator_id = (struct fc_hash){};
+    if (err == FC_OK)
+        err = describe_store(call->replica, &status);
     /* Look for feeds whose head is dated in the future only if the newest head is. */
     const uint64_t others_ms = fc_signing_others_time_ms(service, call->now_ms);
     if (err == FC_OK && fc_held_back_until(status.newest_ms, others_ms) != 0)

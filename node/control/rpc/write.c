@@ -273,7 +273,7 @@ static enum fc_err pass_gate(struct fc_call *call, struct batch *batch)
     return err;
 }
 
-static enum fc_err read_batch(struct fc_call *call, bool has_audience, struct batch *batch)
+static enum fc_err read_batch(struct fc_call *call, struct batch *batch)
 {
     *batch = (struct batch){0};
     batch->author.participant = fc_message_get_hash(&call->in);
@@ -285,17 +285,19 @@ static enum fc_err read_batch(struct fc_call *call, bool has_audience, struct ba
         fc_message_get_op(&call->in, &batch->ops[i]);
     enum fc_err err =
         fc_message_get_contents(&call->in, &batch->contents, &batch->author.content_count);
-    if (err == FC_OK && call->arguments > 3 && !fc_unpack_nil(&call->in)) {
+    if (err == FC_OK && !fc_unpack_nil(&call->in)) {
         batch->conditional = true;
         fc_message_get_condition(&call->in, &batch->condition);
     }
-    fc_write_get_options(err == FC_OK && call->arguments > 4 ? &call->in : NULL, &batch->write);
+    batch->write.asker = (enum fc_asker)fc_unpack_uint(&call->in, FC_ASKER_FORCING);
+    batch->write.puts_set_status = fc_unpack_uint(&call->in, 1) == 1;
+    batch->write.is_unattended = fc_unpack_uint(&call->in, 1) == 1;
+    fc_audience_get(&call->in, batch->group, &batch->write.audience);
     batch->author.puts_set_status = batch->write.puts_set_status;
-    if (err == FC_OK && has_audience)
-        fc_audience_get(&call->in, batch->group, &batch->write.audience);
     batch->author.ops = batch->ops;
     batch->author.contents = batch->contents;
-    batch->author.heartbeat = batch->author.op_count == 0 && !has_audience;
+    batch->author.heartbeat =
+        batch->author.op_count == 0 && !fc_audience_is_set(&batch->write.audience);
     if (err == FC_OK)
         err = fc_call_ready(call);
     return err == FC_OK ? pass_gate(call, batch) : err;
@@ -367,12 +369,12 @@ static enum fc_err sign_batch(struct fc_call *call, struct batch *batch, struct 
     return err;
 }
 
-static enum fc_err author(struct fc_call *call, bool has_audience)
+enum fc_err fc_service_author(struct fc_call *call)
 {
     struct batch batch;
     struct fc_author_key key = {0};
     struct fc_signed_change made = call->service->signed_change;
-    enum fc_err err = read_batch(call, has_audience, &batch);
+    enum fc_err err = read_batch(call, &batch);
     if (err == FC_OK)
         err = find_key(call, &batch.author.participant, &key);
     if (err == FC_OK)
@@ -391,19 +393,9 @@ static enum fc_err author(struct fc_call *call, bool has_audience)
     return err;
 }
 
-enum fc_err fc_service_author(struct fc_call *call)
-{
-    return author(call, false);
-}
-
-enum fc_err fc_service_author_for(struct fc_call *call)
-{
-    return author(call, true);
-}
-
 struct capturing {
     struct fc_buf *out;
-    uint32_t extra_count; /* a fourth field of the response, unless it is 0 */
+    uint32_t extra_count; /* of the operations that the node added */
 };
 
 /* Takes what would be signed, and refuses to sign: the replica stays as it was. */
@@ -413,21 +405,20 @@ static enum fc_err capture(void *ctx, struct fc_span head_body, struct fc_span d
     const struct capturing *capturing = ctx;
     struct fc_buf *out = capturing->out;
     (void)record;
-    fc_pack_array(out, capturing->extra_count > 0 ? 4 : 3);
+    fc_pack_array(out, 4);
     fc_pack_bin(out, head_body);
     fc_pack_bin(out, delta_ops);
     fc_message_put_contents(out, contents, count);
-    if (capturing->extra_count > 0)
-        fc_pack_uint(out, capturing->extra_count);
+    fc_pack_uint(out, capturing->extra_count);
     enum fc_err err = fc_buf_check(out);
     return err == FC_OK ? FC_E_CLOSED : err;
 }
 
-static enum fc_err prepare(struct fc_call *call, bool has_audience)
+enum fc_err fc_service_prepare(struct fc_call *call)
 {
     struct batch batch;
     fc_version version;
-    enum fc_err err = read_batch(call, has_audience, &batch);
+    enum fc_err err = read_batch(call, &batch);
     if (err == FC_OK)
         err = complete_batch(call, &batch);
     if (err == FC_OK && batch.encrypted.is_checked && !batch.encrypted.uses_groups)
@@ -445,16 +436,6 @@ static enum fc_err prepare(struct fc_call *call, bool has_audience)
     }
     batch_finish(&batch);
     return err;
-}
-
-enum fc_err fc_service_prepare(struct fc_call *call)
-{
-    return prepare(call, false);
-}
-
-enum fc_err fc_service_prepare_for(struct fc_call *call)
-{
-    return prepare(call, true);
 }
 
 enum fc_err fc_service_takedown_local(struct fc_call *call)
@@ -477,7 +458,7 @@ enum fc_err fc_service_takedown_local(struct fc_call *call)
 enum fc_err fc_service_pin(struct fc_call *call)
 {
     struct fc_hash charter = fc_message_get_hash(&call->in);
-    const bool when_held = call->arguments > 1 && fc_unpack_uint(&call->in, 1) == 1;
+    const bool when_held = fc_unpack_uint(&call->in, 1) == 1;
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK)
         err = when_held ? fc_replica_pin_when_held(call->replica, &charter)

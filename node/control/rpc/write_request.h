@@ -24,15 +24,9 @@ struct fc_write {
     bool prepares;      /* the delta is returned, to be signed elsewhere */
 };
 
-/* Appends the request's arguments, and returns its verb. A request that states an audience gets a
- * different verb. An older node, which knows nothing of groups, then refuses it instead of
- * publishing the documents to everyone. */
+/* Appends the request's arguments, and returns its verb. They are [participant, [OP...],
+ * [CONTENT...], CONDITION or nil, asker, puts set status, is unattended, audience]. */
 enum fc_verb fc_write_pack(const struct fc_write *write, struct fc_buf *arguments);
-
-/* Reads the request's options argument into `asker`, `puts_set_status`, `is_unattended` and
- * `audience.otherwise`. For a request without that argument, pass NULL as `in` to set the
- * defaults. */
-void fc_write_get_options(struct fc_unpack *in, struct fc_write *write);
 
 /* Runs a request that one of the node's own tasks makes, on the event loop. It always counts as
  * unattended. Returns an error of the store; `*code` is the request's own result. */

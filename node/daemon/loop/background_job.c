@@ -102,21 +102,18 @@ static enum fc_err send_copy(const struct slot *slot)
     return respond(slot->client, err, fc_span(nullptr, 0));
 }
 
-/* -- checks, and backups that this process writes ---------------------------------------------- */
+/* -- checks ------------------------------------------------------------------------------------ */
 
 static enum fc_err answer_request(struct slot *slot)
 {
     struct fc_service service = slot->jobs->service;
     struct fc_buf response = {};
-    enum fc_err err = FC_OK;
-    if (slot->reader)
-        err = fc_reader_begin(slot->reader, &service.replica);
+    enum fc_err err = fc_reader_begin(slot->reader, &service.replica);
     if (err != FC_OK)
         return respond(slot->client, err, fc_span(nullptr, 0));
     /* fc_service_look runs the request without beginning a transaction of its own. */
     err = fc_service_look(&service, fc_buf_span(&slot->request), fc_clock_wall_ms(), &response);
-    if (slot->reader)
-        fc_reader_end(slot->reader);
+    fc_reader_end(slot->reader);
     if (err == FC_OK)
         err = fc_socket_send(slot->client, fc_buf_span(&response));
     fc_buf_finish(&response);
@@ -176,17 +173,17 @@ static void reap_job(struct slot *slot)
     release_slot(slot);
 }
 
-/* Returns false unless the request is a copy, a backup, or a verification without repair. */
-static bool parse_job_request(struct fc_span request, enum fc_verb *verb, uint32_t *argument_count)
+/* Returns false unless the request is a copy or a verification without repair. */
+static bool parse_job_request(struct fc_span request, enum fc_verb *verb)
 {
     struct fc_span arguments;
     struct fc_unpack in;
     if (fc_service_parse(request, verb, &arguments) != FC_OK)
         return false;
     fc_unpack_init(&in, arguments);
-    *argument_count = fc_unpack_array(&in, 0, 1);
+    fc_unpack_array(&in, 0, 1);
     /* The one argument of a verification is 1 to repair, and otherwise 0. */
-    return *verb == FC_VERB_COPY || *verb == FC_VERB_BACKUP ||
+    return *verb == FC_VERB_COPY ||
            (*verb == FC_VERB_VERIFY && fc_unpack_uint(&in, 1) == 0 && fc_unpack_end(&in) == FC_OK);
 }
 
@@ -208,16 +205,14 @@ static enum fc_err start_job(struct slot *slot, struct fc_span request, enum fc_
 bool fc_background_job_is_for(struct fc_span request)
 {
     enum fc_verb verb;
-    uint32_t argument_count;
-    return parse_job_request(request, &verb, &argument_count);
+    return parse_job_request(request, &verb);
 }
 
 bool fc_background_job_take(struct fc_background_job *jobs, struct fc_span request, int client)
 {
     struct slot *free_slot = nullptr;
     enum fc_verb verb;
-    uint32_t argument_count;
-    if (!parse_job_request(request, &verb, &argument_count))
+    if (!parse_job_request(request, &verb))
         return false;
 
     for (size_t i = 0; i < SLOTS; i++) {
@@ -230,17 +225,12 @@ bool fc_background_job_take(struct fc_background_job *jobs, struct fc_span reque
     if (!free_slot)
         return false;
 
-    /* Flush the store's deferred commits to its data file. There are three outcomes:
-     * - The flush succeeds and no other job is running: reserve map space.
-     * - The flush succeeds but another job is running: the map cannot grow, so reserve nothing.
-     * - The flush fails: start the job anyway, unless it is a COPY without arguments. Such a
-     *   request comes from release 0.3 or earlier, which takes only the store's pages and would
-     *   miss the unflushed writes. */
-    enum fc_err err = fc_kv_lmdb_flush(fc_replica_kv(jobs->service.replica));
-    if (err == FC_OK && !fc_background_job_busy(jobs))
+    /* Flush the store's deferred commits to its data file. If that fails, the job starts anyway,
+     * because a copy includes the unflushed rows. While another job runs, the map cannot grow. */
+    enum fc_err err = FC_OK;
+    if (fc_kv_lmdb_flush(fc_replica_kv(jobs->service.replica)) == FC_OK &&
+        !fc_background_job_busy(jobs))
         err = reserve_map_space(jobs);
-    else if (verb != FC_VERB_COPY || argument_count > 0)
-        err = FC_OK;
 
     free_slot->client = client;
     if (err == FC_OK)

@@ -1,7 +1,6 @@
 /* Background jobs for requests that read the whole store. Each runs on its own thread while the
- * node keeps working. There are three such requests:
+ * node keeps working. There are two such requests:
  * - COPY streams a backup to the client (fedcat backup);
- * - BACKUP, the first release's form, makes the node write the backup to a path;
  * - VERIFY checks the store (fedcat verify), and is a job only if it does not repair. */
 #ifndef FC_NODE_DAEMON_LOOP_BACKGROUND_JOB_H
 #define FC_NODE_DAEMON_LOOP_BACKGROUND_JOB_H

@@ -72,7 +72,7 @@ void fc_daemon_answer(void *ctx, struct fc_span request, struct fc_buf *response
     }
 
     /* A repair blocks everything else while it runs, because it may change any row. */
-    bool is_repair = parsed && verb == FC_VERB_VERIFY;
+    bool is_repair = parsed && (verb == FC_VERB_VERIFY || verb == FC_VERB_REPAIR_PART);
     if (is_repair)
         fc_daemon_extend_timeouts(d, true);
     /* A malformed request is treated as a read, and the service answers it with an error. */

@@ -448,8 +448,7 @@ enum fc_exit fc_review_add_blocked(struct fc_cli *cli, const struct fc_ledger *l
         err = fc_record_file_split(&file);
 
     enum fc_exit status = FC_EXIT_OK;
-    /* FC_E_VERSION means that the node's release has no blocks. */
-    if (err != FC_OK && err != FC_E_VERSION)
+    if (err != FC_OK)
         status = fc_cli_fail(cli, err, "cannot list the blocked entries");
     for (size_t i = 0; i < file.count && status == FC_EXIT_OK; i++) {
         size_t old_count = review->count;

@@ -42,7 +42,7 @@ static bool read_status(struct fc_http_call *call, enum fc_err code, struct fc_s
         return false;
     }
     fc_unpack_init(&in, body);
-    fc_health_get_status(&in, status);
+    fc_message_get_status(&in, status);
     if (fc_unpack_end(&in) != FC_OK) {
         fc_http_fail_err(call, FC_E_FORMAT, "the node's response cannot be read");
         return false;
@@ -124,7 +124,7 @@ static void then_status(struct fc_http_call *call, enum fc_err code, struct fc_s
 
 static void get_status(struct fc_http_call *call)
 {
-    fc_http_look(call, FC_VERB_HEALTH, then_status);
+    fc_http_look(call, FC_VERB_STATUS, then_status);
 }
 
 static void then_ready(struct fc_http_call *call, enum fc_err code, struct fc_span text,
@@ -141,7 +141,7 @@ static void then_ready(struct fc_http_call *call, enum fc_err code, struct fc_sp
 
 static void get_ready(struct fc_http_call *call)
 {
-    fc_http_look(call, FC_VERB_HEALTH, then_ready);
+    fc_http_look(call, FC_VERB_STATUS, then_ready);
 }
 
 static void then_peers(struct fc_http_call *call, enum fc_err code, struct fc_span text,
@@ -358,23 +358,17 @@ static void then_metrics(struct fc_http_call *call, enum fc_err code, struct fc_
     struct fc_http_stats stats;
     struct fc_buf out = {0};
     struct fc_replica *replica;
-    struct fc_unpack in;
-    fc_unpack_init(&in, body);
-    fc_unpack_array(&in, 3, 3);
-    uint64_t rollbacks = fc_unpack_uint(&in, UINT64_MAX);
-    uint64_t new_nodes = fc_unpack_uint(&in, UINT64_MAX);
-    if (!read_status(call, code, text, fc_unpack_any(&in), &status) ||
-        !(replica = fc_http_replica(call))) {
+    if (!read_status(call, code, text, body, &status) || !(replica = fc_http_replica(call))) {
         return;
     }
     fc_http_stats_of(call, &stats);
     catalogue_metrics(&out, &status);
     fc_metric(&out, "fedcat_feed_rollbacks_total", "counter",
               "Times that a key replacement or a freeze made this node give up versions of a feed.",
-              rollbacks);
+              status.core.rollbacks);
     fc_metric(&out, "fedcat_new_own_nodes_total", "counter",
               "Nodes that appeared in the name of the operator or of a hosted participant.",
-              new_nodes);
+              status.new_nodes);
     fc_metric(&out, "fedcat_index_ready", "gauge",
               "1 if the search index is usable, 0 while it is built and searches are refused.",
               status.index_ready);
@@ -403,7 +397,7 @@ static void then_metrics(struct fc_http_call *call, enum fc_err code, struct fc_
 
 static void get_metrics(struct fc_http_call *call)
 {
-    fc_http_look(call, FC_VERB_METRICS, then_metrics);
+    fc_http_look(call, FC_VERB_STATUS, then_metrics);
 }
 
 /* -- what there is ----------------------------------------------------------------------------- */

@@ -26,7 +26,7 @@ struct fc_label_warnings {
 };
 
 /* Asks the node which labels the collected changes would end, and stores the answer in `forecast`.
- * A node of an earlier release refuses the request, which leaves the forecast empty. */
+ * A failure leaves the forecast empty, because a warning must not prevent the write. */
 static void request_forecast(struct fc_publisher *publisher)
 {
     struct fc_label_warnings *warnings = publisher->labels;

@@ -137,11 +137,11 @@ static enum fc_err sign_here(struct fc_publisher *publisher, struct fc_span prep
     struct fc_ops ops;
     uint32_t count = 0;
     fc_unpack_init(&in, prepared);
-    uint32_t fields = fc_unpack_array(&in, 3, 4);
+    fc_unpack_array(&in, 4, 4);
     struct fc_span head_body = fc_unpack_bin(&in, FC_RECORD_BYTES_MAX);
     struct fc_span delta_ops = fc_unpack_bin(&in, FC_OPS_BYTES_MAX);
     enum fc_err err = fc_message_get_contents(&in, &contents, &count);
-    uint32_t extra = fields > 3 ? (uint32_t)fc_unpack_uint(&in, FC_OPS_MAX) : 0;
+    uint32_t extra = (uint32_t)fc_unpack_uint(&in, FC_OPS_MAX);
     if (err == FC_OK)
         err = fc_unpack_end(&in);
     if (err == FC_OK)
@@ -301,7 +301,7 @@ enum fc_err fc_publisher_send_all(struct fc_publisher *publisher, const struct f
             err = FC_OK;
             continue;
         }
-        *changed += made < step ? made : step; /* a node of an earlier release counts parts */
+        *changed += made;
         at += step;
     }
     return err;

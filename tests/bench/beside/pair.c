@@ -17,6 +17,8 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "node/control/rpc/search/search_request.h"
+#include "node/control/rpc/write_request.h"
 #include "store/util/crypto.h"
 #include "store/util/pack.h"
 #include "tests/bench/bench.h"
@@ -94,14 +96,12 @@ static bool searchable(void)
 {
     struct fc_buf arguments = {};
     struct fc_unpack in;
-    fc_pack_array(&arguments, 4);
-    fc_pack_str(&arguments, fc_span_str("provider"));
-    fc_pack_uint(&arguments, 1);
-    fc_pack_uint(&arguments, 0);
-    fc_pack_str(&arguments, fc_span_str(""));
+    const struct fc_search_request request = {
+        .text = fc_span_str("provider"), .limit = 1, .demands_all_words = true};
+    fc_search_request_pack(&request, &arguments);
     if (fc_client_call(all.fed.b.client, FC_VERB_SEARCH, &arguments, &in) != FC_OK)
         return false;
-    fc_unpack_array(&in, 7, 7);
+    fc_unpack_array(&in, FC_SEARCH_RESPONSE_FIELDS, FC_SEARCH_RESPONSE_FIELDS);
     return fc_unpack_uint(&in, UINT64_MAX) == all.offers;
 }
 
@@ -139,12 +139,15 @@ static struct fc_hash author(const struct fc_hash *participant, uint64_t number)
                        .size = offer.len,
                        .status = FC_STATUS_ACTIVE};
     struct fc_content content = {.key_hash = op.key_hash, .bytes = fc_buf_span(&offer)};
-    fc_pack_array(&arguments, 3);
-    fc_message_put_hash(&arguments, participant);
-    fc_pack_array(&arguments, 1);
-    fc_message_put_op(&arguments, &op);
-    fc_message_put_contents(&arguments, &content, 1);
-    bench_check(fc_client_call(all.fed.a.client, FC_VERB_AUTHOR, &arguments, nullptr), "publish");
+    const struct fc_write write = {.asker = FC_ASKER_OWNER,
+                                   .participant = *participant,
+                                   .audience.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW,
+                                   .ops = &op,
+                                   .op_count = 1,
+                                   .contents = &content,
+                                   .content_count = 1};
+    const enum fc_verb verb = fc_write_pack(&write, &arguments);
+    bench_check(fc_client_call(all.fed.a.client, verb, &arguments, nullptr), "publish");
     fc_buf_finish(&key);
     fc_buf_finish(&offer);
     return op.key_hash;

@@ -1,6 +1,5 @@
 /* Reports "key gaps" to the operator: keys that are missing or unsaved, and groups that await
- * confirmation. Each function queries the node, and reports nothing if the node's release is too
- * old to answer. */
+ * confirmation. Each function queries the node, and reports nothing if that fails. */
 #ifndef FC_NODE_CMD_CATALOGUE_GROUPS_MISSING_KEYS_H
 #define FC_NODE_CMD_CATALOGUE_GROUPS_MISSING_KEYS_H
 

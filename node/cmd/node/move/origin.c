@@ -74,22 +74,6 @@ static enum fc_exit read_settings(struct fc_origin *origin)
     return FC_EXIT_OK;
 }
 
-/* A running node of an earlier release cannot hand over its status lists. */
-static enum fc_exit check_release(struct fc_origin *origin)
-{
-    struct fc_buf arguments = {};
-    fc_pack_array(&arguments, 1);
-    fc_pack_uint(&arguments, 0);
-    const enum fc_err err = fc_client_call(origin->client, FC_VERB_KEPT_LIST, &arguments, nullptr);
-    if (err != FC_E_FORMAT && err != FC_E_ARG)
-        return FC_EXIT_OK;
-    fc_cli_warn(&origin->cli,
-                "the node in %s runs an earlier release: stop it, restart it with this release, or "
-                "give a fresh backup with --from",
-                origin->cli.home.path);
-    return FC_EXIT_BUSY;
-}
-
 enum fc_exit fc_origin_open(const struct fc_cli *cli, const char *path, struct fc_origin *origin)
 {
     *origin = (struct fc_origin){};
@@ -105,9 +89,6 @@ enum fc_exit fc_origin_open(const struct fc_cli *cli, const char *path, struct f
     if (status != FC_EXIT_OK)
         return status;
 
-    status = check_release(origin);
-    if (status != FC_EXIT_OK)
-        return status;
     origin->is_backup = !fc_home_exists(&origin->cli.home);
     /* A backup has no reading keys, so its groups are opened with those put into the new home. */
     if (origin->is_backup && fc_client_service(origin->client))

@@ -188,9 +188,7 @@ enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
 
     enum fc_exit status = FC_EXIT_OK;
     if (err != FC_OK)
-        status = fc_client_fail(cli, client, err,
-                                err == FC_E_FORMAT ? "restart the node, and try again"
-                                                   : "the node stopped while catching up");
+        status = fc_client_fail(cli, client, err, "the node stopped while catching up");
     fc_client_close(client);
     /* A node can still fail to start after it has answered, because it opens its control socket
      * before its HTTP port. */

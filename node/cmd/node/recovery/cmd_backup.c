@@ -148,7 +148,7 @@ static enum fc_exit make_backup(const struct backup *backup, const char *path)
     enum fc_exit status = create_directory(backup, path, &lock);
     if (status != FC_EXIT_OK)
         return status;
-    char *absolute = realpath(path, NULL); /* a node of the first release writes there itself */
+    char *absolute = realpath(path, NULL);
     status = absolute ? fill(backup, absolute) : fc_cli_fail(backup->cli, FC_E_IO, "%s", path);
     close(lock);
     if (status == FC_EXIT_OK)

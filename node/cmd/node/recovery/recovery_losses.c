@@ -139,11 +139,8 @@ enum fc_exit fc_recovery_losses_find(struct fc_cli *cli, const struct fc_hash *p
         out->survey.nodes[i].same_operator = false; /* its silence is worth naming too */
         err = compare_with(&comparison, &out->survey.nodes[i]);
     }
-    /* A node of an earlier release does not know the requests, and must not block a recovery. */
-    out->is_outdated = err == FC_E_FORMAT;
-    const enum fc_exit status = err == FC_OK || out->is_outdated
-                                    ? FC_EXIT_OK
-                                    : fc_client_fail(cli, comparison.client, err, "survey");
+    const enum fc_exit status =
+        err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, comparison.client, err, "survey");
     fc_client_close(comparison.client);
     fc_buf_finish(&comparison.seen);
     return status;
@@ -198,9 +195,6 @@ static void warn_of_unheard(const struct fc_cli *cli, const struct fc_recovery_l
     if (losses->is_stopped)
         fc_cli_warn(cli, "this node is stopped, so no other node was asked. Changes that only they "
                          "hold are lost in a recovery; start the node to see which");
-    else if (losses->is_outdated)
-        fc_cli_warn(cli, "the node runs an earlier release, which cannot tell what a recovery "
-                         "would undo; restart it to see that");
     else
         fc_catch_up_print_unconfirmed(cli, &losses->survey,
                                       "changes that only these nodes hold are lost in a recovery");
@@ -212,7 +206,7 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct fc_recovery_loss
     struct fc_unpack in;
     fc_unpack_init(&in, fc_buf_span(&losses->entries));
     fc_json_object(json, nullptr);
-    fc_json_bool(json, "surveyed", !losses->is_stopped && !losses->is_outdated);
+    fc_json_bool(json, "surveyed", !losses->is_stopped);
     fc_json_array(json, "entries");
     for (uint32_t i = 0; i < losses->count; i++) {
         enum fc_difference kind;
@@ -236,7 +230,7 @@ enum fc_exit fc_recovery_losses_print(struct fc_cli *cli, const struct fc_recove
     if (has_losses(losses)) {
         puts("other nodes hold a different copy of this feed. A recovery would:");
         print_entries(stdout, losses, UINT32_MAX);
-    } else if (!losses->is_stopped && !losses->is_outdated) {
+    } else if (!losses->is_stopped) {
         puts("a recovery would undo nothing on the nodes that answered");
     }
     (void)fflush(stdout);

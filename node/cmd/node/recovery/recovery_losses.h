@@ -6,8 +6,7 @@
 #include "node/cmd/node/recovery/catch_up.h"
 
 struct fc_recovery_losses {
-    bool is_stopped;  /* the node is not running, so nobody was asked */
-    bool is_outdated; /* it runs a release that cannot compare */
+    bool is_stopped; /* the node is not running, so nobody was asked */
     /* The nodes that were asked. One that has not answered, or whose copy of the feed could not be
      * compared, has the state FC_SURVEY_SILENT or FC_SURVEY_AHEAD. */
     struct fc_catch_up survey;

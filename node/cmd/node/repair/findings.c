@@ -105,7 +105,7 @@ enum fc_exit fc_repair_run_command(const struct fc_repair *repair, const struct 
 
 /* -- conditions -------------------------------------------------------------------------------- */
 
-/* `*list` is NULL if the node's release has no conditions. */
+/* `*list` is NULL if the node cannot report its conditions. */
 static enum fc_exit fetch_conditions(const struct fc_repair *repair, struct fc_json_value **list)
 {
     struct fc_client *client = nullptr;

@@ -99,7 +99,6 @@ static void note_problem(void *ctx, const struct fc_key_problem *problem)
         set_need(feed, need, fc_key_reason_cause(problem->reason));
 }
 
-/* A node of an earlier release does not know the request, and is refused later. */
 static void check_offered_heads(const struct examination *examination, struct fc_own_feed *feed)
 {
     struct fc_buf arguments = {};

@@ -30,8 +30,6 @@ static enum fc_exit look_at_gate(struct fc_cli *cli, struct fc_client *client,
     enum fc_err err = fc_client_status(client, &out->status);
     if (err == FC_OK)
         err = fc_client_signing(client, false, &out->signing);
-    if (err == FC_E_FORMAT)
-        return fc_client_fail(cli, client, err, "the node runs an earlier release; restart it");
     return err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, client, err, "status");
 }
 

@@ -87,8 +87,7 @@ enum fc_exit fc_federation_bind(struct fc_cli *cli, const char *source, struct f
     return save_bootfile(cli, boot);
 }
 
-/* Saves the bootstrap file for a running node, which rereads it by itself. Older releases do not;
- * they are recognised by rejecting FC_VERB_BOOTSTRAP_REPORT. */
+/* Saves the bootstrap file for a running node, which rereads it by itself. */
 static enum fc_exit update_running_node(struct fc_cli *cli, struct fc_client *client,
                                         struct fc_bootfile *boot)
 {
@@ -102,9 +101,6 @@ static enum fc_exit update_running_node(struct fc_cli *cli, struct fc_client *cl
     struct fc_hash federation = fc_message_get_hash(&in);
     if (!fc_hash_eq(&federation, &boot->federation))
         return refuse_other_federation(cli);
-
-    if (fc_client_call(client, FC_VERB_BOOTSTRAP_REPORT, nullptr, nullptr) == FC_E_FORMAT)
-        fc_cli_note(cli, "The node runs an older release: restart it to use new peers.");
     return save_bootfile(cli, boot);
 }
 

@@ -213,8 +213,8 @@ static enum fc_err dispatch(struct fc_call *call, uint64_t verb,
                             struct fc_private_snapshot *snapshot)
 {
     switch (verb) {
-    case FC_VERB_ASK:
-        return fc_service_ask(call);
+    case FC_VERB_SEARCH:
+        return fc_service_search(call);
     case FC_VERB_LIST:
         return handle_list(call);
     case FC_VERB_FIND:
@@ -288,7 +288,7 @@ enum fc_err fc_service_as_reader(struct fc_call *call)
     call->views = snapshot.views;
     call->view_count = snapshot.count;
     fc_unpack_init(&call->in, arguments);
-    call->arguments = fc_unpack_array(&call->in, 0, UINT8_MAX);
+    fc_unpack_array(&call->in, 0, UINT8_MAX);
     err = dispatch(call, verb, &snapshot);
     call->views = nullptr;
     fc_private_snapshot_end(&snapshot);

@@ -5,6 +5,7 @@
 #include "node/control/rpc/call.h"
 #include "node/control/rpc/offers.h"
 #include "node/control/rpc/search/search_reasons.h"
+#include "node/control/rpc/search/search_request.h"
 #include "node/control/rpc/search/unjudged_json.h"
 #include "node/control/rpc/signature.h"
 #include "node/control/rpc/verdicts.h"
@@ -30,15 +31,10 @@ static void put_card(struct fc_buf *out, struct fc_span card)
     fc_pack_bin(out, fc_span(copy, fc_card_copy(card, copy, sizeof copy)));
 }
 
-/* `standing`: NULL: SEARCH asks, which has none, and no more of what ASK answers beyond it. */
 static void put_hit(struct fc_buf *out, const struct fc_query_hit *hit,
-                    const struct fc_hit_check *standing, enum fc_ask_level level)
+                    const struct fc_hit_check *standing)
 {
-    bool explained = level >= FC_ASK_EXPLAINED, checked = level >= FC_ASK_CHECKED;
-    bool costs = level >= FC_ASK_COSTS;
-    bool opened = checked || (explained && hit->view > 0);
-    bool judged = opened || (explained && hit->verdict != FC_VERDICT_NONE);
-    fc_pack_array(out, standing ? 22 + explained + judged + opened + 4 * checked + 6 * costs : 18);
+    fc_pack_array(out, FC_SEARCH_HIT_FIELDS);
     fc_pack_bin(out, fc_span(hit->participant.b, sizeof hit->participant.b));
     fc_pack_bin(out, fc_span(hit->key_hash.b, sizeof hit->key_hash.b));
     fc_pack_str(out, hit->key);
@@ -57,50 +53,38 @@ static void put_hit(struct fc_buf *out, const struct fc_query_hit *hit,
     fc_pack_uint(out, (uint64_t)hit->provider_from);
     fc_pack_uint(out, (uint64_t)hit->country_from);
     fc_pack_str(out, hit->member);
-    if (!standing)
-        return;
     fc_pack_uint(out, hit->partial);
     fc_pack_array(out, hit->other_count);
     for (uint32_t i = 0; i < hit->other_count; i++) {
-        fc_pack_array(out, hit->others[i].view > 0 ? 5 : 4);
+        fc_pack_array(out, 5);
         fc_message_put_hash(out, &hit->others[i].participant);
         fc_message_put_hash(out, &hit->others[i].key_hash);
         fc_pack_str(out, hit->others[i].key);
         fc_pack_str(out, hit->others[i].member);
-        if (hit->others[i].view > 0)
-            fc_pack_uint(out, hit->others[i].view);
+        fc_pack_uint(out, hit->others[i].view);
     }
     fc_pack_uint(out, hit->valid_until_ms);
     fc_pack_uint(out, (uint64_t)standing->standing);
-    if (explained)
-        fc_reasons_pack(out, hit->reasons, hit->reason_count);
-    if (judged)
-        fc_pack_uint(out, hit->verdict);
-    if (opened)
-        fc_pack_uint(out, hit->view);
-    if (checked) {
-        fc_pack_uint(out, standing->has_signature ? 1 + (uint64_t)standing->signature : 0);
-        fc_pack_uint(out, standing->warnings);
-        put_card(out, hit->card);
-        fc_pack_bin(out, hit->attestations);
-    }
-    if (costs) {
-        fc_pack_str(out, hit->monthly);
-        fc_pack_str(out, hit->machine);
-        fc_pack_uint(out, hit->has_distance ? 1 + (uint64_t)hit->distance_km : 0);
-        fc_pack_uint(out, hit->more);
-        fc_pack_uint(out, hit->origin);
-        fc_pack_str(out, hit->list);
-    }
+    fc_reasons_pack(out, hit->reasons, hit->reason_count);
+    fc_pack_uint(out, hit->verdict);
+    fc_pack_uint(out, hit->view);
+    fc_pack_uint(out, standing->has_signature ? 1 + (uint64_t)standing->signature : 0);
+    fc_pack_uint(out, standing->warnings);
+    put_card(out, hit->card);
+    fc_pack_bin(out, hit->attestations);
+    fc_pack_str(out, hit->monthly);
+    fc_pack_str(out, hit->machine);
+    fc_pack_uint(out, hit->has_distance ? 1 + (uint64_t)hit->distance_km : 0);
+    fc_pack_uint(out, hit->more);
+    fc_pack_uint(out, hit->origin);
+    fc_pack_str(out, hit->list);
 }
 
-/* `attribute`: the name of the attribute that it counts; NULL: it is a facet. */
-static void put_facet(struct fc_buf *out, const struct fc_query_facet *facet, const char *attribute)
+/* `number` is that of the facet, or FC_FACETS plus that of the attribute that it counts. */
+static void put_facet(struct fc_buf *out, const struct fc_query_facet *facet, unsigned number)
 {
-    fc_pack_array(out, attribute ? 4 : 3);
-    fc_pack_uint(out, attribute ? 0 : fc_facets[facet->facet].number);
-    if (attribute)
-        fc_pack_str(out, fc_span_str(attribute));
+    fc_pack_array(out, 3);
+    fc_pack_uint(out, number);
     fc_pack_array(out, facet->value_count);
     for (uint32_t i = 0; i < facet->value_count; i++) {
         fc_pack_array(out, 3);
@@ -126,36 +110,31 @@ static void put_unjudged(struct fc_buf *out, const struct fc_query *query,
     fc_buf_finish(&text);
 }
 
-/* `standings`: one for each hit; NULL: SEARCH asks. */
+/* `standings`: one for each hit. */
 static void put_result(struct fc_buf *out, const struct fc_query *query, const struct fc_query_result *result,
-                       const struct fc_hit_check *standings, enum fc_ask_level level)
+                       const struct fc_hit_check *standings)
 {
-    bool explained = level >= FC_ASK_EXPLAINED;
-    bool by_verdict = explained && result->by_verdict;
-    bool checked = level >= FC_ASK_CHECKED, costs = level >= FC_ASK_COSTS;
-    fc_pack_array(out, standings ? 8 + 3 * explained + 2 * by_verdict + 3 * checked + costs : 7);
+    fc_pack_array(out, FC_SEARCH_RESPONSE_FIELDS);
     fc_pack_uint(out, result->total);
     fc_pack_uint(out, result->at_most);
     fc_pack_uint(out, result->entries);
     fc_pack_uint(out, result->as_of_ms);
     fc_pack_array(out, result->hit_count);
     for (uint32_t i = 0; i < result->hit_count; i++)
-        put_hit(out, &result->hits[i], standings ? &standings[i] : NULL, level);
+        put_hit(out, &result->hits[i], &standings[i]);
     uint32_t counted = result->facet_count;
     for (unsigned i = 0; i < FC_ATTRIBUTES; i++)
         counted += result->attributes[i].value_count > 0;
     fc_pack_array(out, counted);
     for (uint32_t i = 0; i < result->facet_count; i++)
-        put_facet(out, &result->facets[i], NULL);
+        put_facet(out, &result->facets[i], result->facets[i].facet);
     for (unsigned i = 0; i < FC_ATTRIBUTES; i++) {
         const struct fc_attribute_counts *of = &result->attributes[i];
         if (of->value_count > 0)
             put_facet(out, &(struct fc_query_facet){0, of->values, of->value_count, of->others},
-                      fc_attributes[i].name);
+                      FC_FACETS + i);
     }
     fc_pack_str(out, result->next);
-    if (!standings)
-        return;
     fc_pack_array(out, result->also_count);
     for (uint32_t i = 0; i < result->also_count; i++) {
         fc_pack_array(out, 3);
@@ -163,27 +142,18 @@ static void put_result(struct fc_buf *out, const struct fc_query *query, const s
         fc_pack_str(out, result->also[i].word);
         fc_pack_str(out, fc_span_str(result->also[i].language));
     }
-    if (explained) {
-        fc_filters_pack(out, result->filters, result->filter_count);
-        fc_pack_uint(out, result->truncated);
-        fc_pack_uint(out, result->loose);
-    }
-    if (by_verdict) {
-        fc_pack_uint(out, result->has_rules);
-        fc_pack_uint(out, result->pending_verdicts);
-    }
-    if (checked) {
-        fc_pack_uint(out, result->pending_offers);
-        fc_pack_uint(out, result->by_attestation);
-        fc_pack_uint(out, result->issuers);
-    }
-    if (costs) {
-        fc_pack_array(out, 2 + (level >= FC_ASK_MARKET));
-        fc_pack_uint(out, result->other_currencies);
-        fc_pack_uint(out, result->caveats);
-        if (level >= FC_ASK_MARKET)
-            put_unjudged(out, query, result);
-    }
+    fc_filters_pack(out, result->filters, result->filter_count);
+    fc_pack_uint(out, result->truncated);
+    fc_pack_uint(out, result->loose);
+    fc_pack_uint(out, result->by_verdict);
+    fc_pack_uint(out, result->has_rules);
+    fc_pack_uint(out, result->pending_verdicts);
+    fc_pack_uint(out, result->pending_offers);
+    fc_pack_uint(out, result->by_attestation);
+    fc_pack_uint(out, result->issuers);
+    fc_pack_uint(out, result->other_currencies);
+    fc_pack_uint(out, result->caveats);
+    put_unjudged(out, query, result);
 }
 
 /* A running node makes it by itself. */
@@ -213,8 +183,7 @@ static void explain(struct fc_call *call, enum fc_err err)
         fc_call_say(call, "invalid search cursor");
 }
 
-static enum fc_err run(struct fc_call *call, const struct fc_query *query, bool whole,
-                       enum fc_ask_level level)
+static enum fc_err run(struct fc_call *call, const struct fc_query *query)
 {
     struct fc_query_result *result = NULL;
     struct fc_hit_check standings[FC_QUERY_LIMIT_MAX];
@@ -231,23 +200,11 @@ static enum fc_err run(struct fc_call *call, const struct fc_query *query, bool 
         explain(call, err);
         return err;
     }
-    if (whole)
-        err = fc_signature_of_hits(call->replica, call->views, result, call->now_ms, standings);
+    err = fc_signature_of_hits(call->replica, call->views, result, call->now_ms, standings);
     if (err == FC_OK)
-        put_result(&call->body, query, result, whole ? standings : NULL, level);
+        put_result(&call->body, query, result, standings);
     fc_query_result_destroy(result);
     return err;
-}
-
-static struct fc_span read_question(struct fc_call *call, struct fc_query *query)
-{
-    fc_query_init(query);
-    struct fc_span text = fc_unpack_str(&call->in, FC_REQUEST_BYTES_MAX);
-    query->limit = (uint32_t)fc_unpack_uint(&call->in, FC_QUERY_LIMIT_MAX);
-    query->facets = fc_facets_from_numbers((uint32_t)fc_unpack_uint(&call->in, FC_FACETS_ALL));
-    query->now_ms = call->now_ms;
-    query->cursor = fc_unpack_str(&call->in, FC_QUERY_CURSOR_BYTES_MAX);
-    return text;
 }
 
 static enum fc_err parse(struct fc_call *call, struct fc_query *query, struct fc_span text)
@@ -261,37 +218,26 @@ static enum fc_err parse(struct fc_call *call, struct fc_query *query, struct fc
     return err;
 }
 
-/* For commands of before there was ASK, which expect all words to be there. */
+/* Reads what fc_search_request_pack wrote. */
 enum fc_err fc_service_search(struct fc_call *call)
 {
     struct fc_query query;
-    struct fc_span text = read_question(call, &query);
-    enum fc_err err = parse(call, &query, text);
-    fc_query_demand(&query);
-    return err == FC_OK ? run(call, &query, false, FC_ASK_PLAIN) : err;
-}
-
-enum fc_err fc_service_ask(struct fc_call *call)
-{
-    struct fc_query query;
-    struct fc_span text = read_question(call, &query);
+    fc_query_init(&query);
+    query.now_ms = call->now_ms;
+    struct fc_span text = fc_unpack_str(&call->in, FC_REQUEST_BYTES_MAX);
+    query.limit = (uint32_t)fc_unpack_uint(&call->in, FC_QUERY_LIMIT_MAX);
+    query.facets = (uint32_t)fc_unpack_uint(&call->in, FC_FACETS_ALL);
+    query.attributes = (uint32_t)fc_unpack_uint(&call->in, FC_ATTRIBUTES_ALL);
+    query.cursor = fc_unpack_str(&call->in, FC_QUERY_CURSOR_BYTES_MAX);
+    struct fc_span language = fc_unpack_str(&call->in, sizeof query.language - 1);
     bool demanded = fc_unpack_uint(&call->in, 1) == 1;
     query.together = fc_unpack_uint(&call->in, 1) == 1;
-    struct fc_span language = fc_unpack_str(&call->in, sizeof query.language - 1);
+    query.hide_supporting = fc_unpack_uint(&call->in, 1) == 1;
+    query.collapse = (enum fc_collapse)fc_unpack_uint(&call->in, FC_COLLAPSE_AUTO);
     uint32_t declined = fc_unpack_array(&call->in, 0, FC_QUERY_DECLINED_MAX);
     enum fc_err err = call->in.err;
     for (uint32_t i = 0; i < declined && err == FC_OK; i++)
         err = fc_query_decline(&query, fc_unpack_str(&call->in, FC_QUERY_TEXT_BYTES_MAX));
-    uint64_t level = call->arguments > 8 ? fc_unpack_uint(&call->in, FC_ASK_MARKET) : 0;
-    query.hide_supporting = level == FC_ASK_WITHOUT_SUPPORTING;
-    if (level >= FC_ASK_COSTS) {
-        query.collapse = (enum fc_collapse)fc_unpack_uint(&call->in, FC_COLLAPSE_AUTO);
-        for (uint32_t left = fc_unpack_array(&call->in, 0, 32); left > 0; left--)
-            query.attributes |= 1u << fc_attribute_named(fc_unpack_str(&call->in, 64));
-        query.attributes &= FC_ATTRIBUTES_ALL;
-    }
-    if (level >= FC_ASK_MARKET)
-        query.hide_supporting = fc_unpack_uint(&call->in, 1) == 1;
     if (err == FC_OK)
         err = parse(call, &query, text);
     if (err != FC_OK)
@@ -300,7 +246,7 @@ enum fc_err fc_service_ask(struct fc_call *call)
         memcpy(query.language, language.data, language.len);
     if (demanded)
         fc_query_demand(&query);
-    return run(call, &query, true, (enum fc_ask_level)level);
+    return run(call, &query);
 }
 
 static void show_progress(void *ctx, const struct fc_index_progress *at)
@@ -324,11 +270,14 @@ static enum fc_err make_index(struct fc_call *call)
     return err == FC_OK && views && !running ? fc_private_views_catch_up(views) : err;
 }
 
-static enum fc_err tell_renewal(struct fc_call *call)
+enum fc_err fc_service_index_renewal(struct fc_call *call)
 {
     const struct fc_service *service = call->service;
+    enum fc_err err = fc_call_ready(call);
+    if (err != FC_OK)
+        return err;
     const bool filling = fc_replica_index_renewal(call->replica) == FC_RENEWAL_FILLING;
-    enum fc_err err = service->index_fault != FC_OK ? service->index_fault : service->store_fault;
+    err = service->index_fault != FC_OK ? service->index_fault : service->store_fault;
     if (err != FC_OK && (filling || fc_replica_index_state(call->replica) != FC_INDEX_READY)) {
         fc_call_say(call,
                     "the node cannot write the index now; it will go on by itself when it can");
@@ -347,12 +296,9 @@ static enum fc_err tell_renewal(struct fc_call *call)
 enum fc_err fc_service_reindex(struct fc_call *call)
 {
     struct fc_digest digest;
-    bool only_asks = call->arguments > 0 && fc_unpack_uint(&call->in, 1) == 1;
     enum fc_err err = fc_call_ready(call);
     if (err != FC_OK)
         return err;
-    if (only_asks)
-        return tell_renewal(call);
     if (fc_replica_writing(call->replica))
         return FC_E_AGAIN;
     call->service->index_fault = FC_OK; /* it may be older than the remedy */

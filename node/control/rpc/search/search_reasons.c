@@ -27,34 +27,13 @@ uint32_t fc_reasons_unpack(struct fc_unpack *in, struct fc_query_reason reasons[
     return in->err == FC_OK ? count : 0;
 }
 
-/* Returns the number that identifies a facet's filter in the control protocol. Earlier releases
- * sent the filter's position among all query fields. To stay compatible, `released` maps the facets
- * of those releases, by facet number, to the positions that they had. Newer facets continue after
- * the highest of them. */
-static uint64_t filter_number(enum fc_facet facet)
-{
-    static const uint8_t released[] = {5,  6,  7,  8,  9,  10, 3,  11, 15, 16,
-                                       17, 18, 19, 20, 21, 22, 23, 28, 29};
-    enum { NEWER_FACET_OFFSET = 11 }; /* facet 19, the first after the table, gets 30 */
-    const unsigned number = fc_facets[facet].number;
-    return number < sizeof released ? released[number] : number + NEWER_FACET_OFFSET;
-}
-
-static enum fc_query_field field_of_filter_number(uint64_t number)
-{
-    for (unsigned facet = 0; facet < FC_FACETS; facet++)
-        if (filter_number((enum fc_facet)facet) == number)
-            return fc_facet_field((enum fc_facet)facet);
-    return FC_QUERY_ANY;
-}
-
 void fc_filters_pack(struct fc_buf *out, const struct fc_query_filter *filters, uint32_t count)
 {
     fc_pack_array(out, count);
     for (uint32_t i = 0; i < count; i++) {
         fc_pack_array(out, 4);
         fc_pack_str(out, filters[i].typed);
-        fc_pack_uint(out, filter_number(fc_field_facet(filters[i].field)));
+        fc_pack_uint(out, filters[i].field);
         fc_pack_str(out, filters[i].value);
         fc_pack_uint(out, filters[i].count);
     }
@@ -66,7 +45,7 @@ uint32_t fc_filters_unpack(struct fc_unpack *in, struct fc_query_filter filters[
     for (uint32_t i = 0; i < count; i++) {
         fc_unpack_array(in, 4, 4);
         filters[i].typed = fc_unpack_str(in, FC_QUERY_TEXT_BYTES_MAX);
-        filters[i].field = field_of_filter_number(fc_unpack_uint(in, UINT8_MAX));
+        filters[i].field = (enum fc_query_field)fc_unpack_uint(in, FC_QUERY_FIELDS - 1);
         filters[i].value = fc_unpack_str(in, FC_QUERY_TEXT_BYTES_MAX);
         filters[i].count = fc_unpack_uint(in, UINT64_MAX);
     }

@@ -8,7 +8,7 @@
  *
  * An entry is tested only once, so the position stops before one that is not ready: its document
  * has not arrived, it awaits assembly (the copying of facts from the entries that it links to), or
- * the query needs its verdict. A newer client sends a second position, in the list of offers that
+ * the query needs its verdict. The client also sends a second position, in the list of offers that
  * assembly has changed since. */
 #include <stdio.h>
 
@@ -25,7 +25,6 @@ enum {
     BATCH_ENTRIES = 24, /* entries tested per search: their keys must fit in the query */
     REQUEST_ENTRIES_MAX = 10 * BATCH_ENTRIES, /* entries per request */
     CONTENT_WAIT_MS = 60 * 1000,              /* wait for a new entry's content, then skip it */
-    BASIC_ARGUMENTS = 5,                      /* newer clients add a sixth, for `changes` below */
 };
 
 struct subscription {
@@ -226,7 +225,7 @@ static enum fc_err examine_arrivals(struct subscription *subscription)
 }
 
 /* Reads the arguments [query, epoch, index, version, key hash, changes]. The middle four are the
- * client's position in the arrival log. The optional last one is its position in the list of
+ * client's position in the arrival log. The last one is its position in the list of
  * changed offers. */
 static enum fc_err read_request(struct subscription *subscription, uint64_t *epoch)
 {
@@ -241,12 +240,10 @@ static enum fc_err read_request(struct subscription *subscription, uint64_t *epo
     subscription->mark.index = fc_unpack_uint(&call->in, UINT64_MAX);
     subscription->mark.version = fc_unpack_uint(&call->in, UINT64_MAX);
     subscription->mark.key_hash = fc_message_get_hash(&call->in);
-    if (call->arguments > BASIC_ARGUMENTS) {
-        fc_unpack_array(&call->in, 3, 3);
-        subscription->changes.epoch = fc_unpack_uint(&call->in, UINT64_MAX);
-        subscription->changes.serial = (uint32_t)fc_unpack_uint(&call->in, UINT32_MAX);
-        subscription->changes.index = (uint32_t)fc_unpack_uint(&call->in, UINT32_MAX);
-    }
+    fc_unpack_array(&call->in, 3, 3);
+    subscription->changes.epoch = fc_unpack_uint(&call->in, UINT64_MAX);
+    subscription->changes.serial = (uint32_t)fc_unpack_uint(&call->in, UINT32_MAX);
+    subscription->changes.index = (uint32_t)fc_unpack_uint(&call->in, UINT32_MAX);
 
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK && fc_query_parse(&subscription->query, text, &error) != FC_OK) {
@@ -284,9 +281,9 @@ static enum fc_err correct_position(struct subscription *subscription, uint64_t 
     return FC_OK;
 }
 
-/* Handles NEWS. The response is [epoch, index, version, key hash, more, matches], where the first
- * four are the new position. If the client sent a position in the list of changed offers, the new
- * one is appended. The epoch includes the position's tag (arrival_tags.h). */
+/* Handles NEWS. The response is [epoch, index, version, key hash, more, matches, changes], where
+ * the first four and the last are the new positions. The epoch includes the position's tag
+ * (arrival_tags.h). */
 enum fc_err fc_service_news(struct fc_call *call)
 {
     struct subscription subscription = {.call = call};
@@ -297,18 +294,17 @@ enum fc_err fc_service_news(struct fc_call *call)
     if (err != FC_OK)
         return err;
 
-    const bool with_changes = call->arguments > BASIC_ARGUMENTS;
     /* While the search index is being rebuilt, the position stays where it is. */
     if (fc_replica_index_state(call->replica) == FC_INDEX_READY)
         err = examine_arrivals(&subscription);
-    if (err == FC_OK && with_changes)
+    if (err == FC_OK)
         err = examine_changed_offers(&subscription);
     if (err == FC_OK)
         err = match_candidates(&subscription);
     if (err == FC_OK)
         err = fc_arrival_tagged_epoch(call->replica, subscription.mark.index, &epoch);
 
-    fc_pack_array(&call->body, with_changes ? 7 : 6);
+    fc_pack_array(&call->body, 7);
     fc_pack_uint(&call->body, epoch);
     fc_pack_uint(&call->body, subscription.mark.index);
     fc_pack_uint(&call->body, subscription.mark.version);
@@ -316,12 +312,10 @@ enum fc_err fc_service_news(struct fc_call *call)
     fc_pack_uint(&call->body, subscription.more);
     fc_pack_array(&call->body, subscription.match_count);
     fc_buf_append(&call->body, subscription.matches.data, subscription.matches.len);
-    if (with_changes) {
-        fc_pack_array(&call->body, 3);
-        fc_pack_uint(&call->body, subscription.changes.epoch);
-        fc_pack_uint(&call->body, subscription.changes.serial);
-        fc_pack_uint(&call->body, subscription.changes.index);
-    }
+    fc_pack_array(&call->body, 3);
+    fc_pack_uint(&call->body, subscription.changes.epoch);
+    fc_pack_uint(&call->body, subscription.changes.serial);
+    fc_pack_uint(&call->body, subscription.changes.index);
     if (err == FC_OK)
         err = fc_buf_check(&subscription.matches);
     fc_buf_finish(&subscription.matches);

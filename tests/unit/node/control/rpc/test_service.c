@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "node/control/cli/bundle.h"
+#include "node/control/rpc/write_request.h"
 #include "node/state/home/author.h"
 #include "store/core/proof/proof.h"
 #include "tests/support/home.h"
@@ -128,9 +129,7 @@ static void long_lists_come_in_pages(void **state)
     struct fc_unpack body;
     char(*keys)[24] = calloc(COUNT, sizeof *keys);
     struct fc_content *contents = calloc(COUNT, sizeof *contents);
-    fc_pack_array(&arguments, 3);
-    fc_message_put_hash(&arguments, &home->party.id);
-    fc_pack_array(&arguments, COUNT);
+    struct fc_op *ops = calloc(COUNT, sizeof *ops);
     for (uint32_t i = 0; i < COUNT; i++) {
         snprintf(keys[i], sizeof keys[i], "urn:entry:%u", i);
         struct fc_op op = {.kind = FC_OP_PUT,
@@ -138,12 +137,20 @@ static void long_lists_come_in_pages(void **state)
                            .media_type = fc_span_str("application/json"),
                            .size = 2,
                            .status = FC_STATUS_ACTIVE};
-        fc_message_put_op(&arguments, &op);
+        ops[i] = op;
         contents[i] =
             (struct fc_content){.key_hash = fc_key_hash(op.key), .bytes = fc_span_str("{}")};
     }
-    fc_message_put_contents(&arguments, contents, COUNT);
-    assert_int_equal(fc_test_home_call(home, FC_VERB_AUTHOR, &arguments, &body), FC_OK);
+    const struct fc_write write = {.asker = FC_ASKER_OWNER,
+                                   .participant = home->party.id,
+                                   .audience.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW,
+                                   .ops = ops,
+                                   .op_count = COUNT,
+                                   .contents = contents,
+                                   .content_count = COUNT};
+    assert_int_equal(fc_test_home_call(home, fc_write_pack(&write, &arguments), &arguments, &body),
+                     FC_OK);
+    free(ops);
 
     struct fc_hash last;
     uint32_t seen = 0, pages = 0;
@@ -189,10 +196,11 @@ static void prepare(struct fc_test_home *home, const char *key, const char *text
     assert_int_equal(fc_test_home_author(home, FC_VERB_PREPARE, key, text, &body), FC_OK);
     fc_buf_append(&out->bytes, body.data, body.len);
     fc_unpack_init(&body, fc_buf_span(&out->bytes));
-    fc_unpack_array(&body, 3, 3);
+    fc_unpack_array(&body, 4, 4);
     out->head_body = fc_unpack_bin(&body, FC_RECORD_BYTES_MAX);
     out->ops = fc_unpack_bin(&body, FC_OPS_BYTES_MAX);
     assert_int_equal(fc_message_get_contents(&body, &out->contents, &out->count), FC_OK);
+    assert_int_equal(fc_unpack_uint(&body, FC_OPS_MAX), 0);
     assert_int_equal(fc_unpack_end(&body), FC_OK);
 }
 
@@ -249,13 +257,12 @@ static enum fc_err delete_if(struct fc_test_home *home,
     struct fc_buf arguments = {0};
     struct fc_unpack body;
     const struct fc_op op = {.kind = FC_OP_DELETE, .key = fc_span_str("urn:a")};
-    fc_pack_array(&arguments, 4);
-    fc_message_put_hash(&arguments, &home->party.id);
-    fc_pack_array(&arguments, 1);
-    fc_message_put_op(&arguments, &op);
-    fc_message_put_contents(&arguments, NULL, 0);
-    fc_message_put_condition(&arguments, condition);
-    return fc_test_home_call(home, FC_VERB_AUTHOR, &arguments, &body);
+    const struct fc_write write = {.asker = FC_ASKER_OWNER,
+                                   .participant = home->party.id,
+                                   .ops = &op,
+                                   .op_count = 1,
+                                   .condition = condition};
+    return fc_test_home_call(home, fc_write_pack(&write, &arguments), &arguments, &body);
 }
 
 /* Signed while the clock was a year ahead, and what follows: it is taken here, wherever it is
@@ -449,8 +456,9 @@ static void local_decisions(void **state)
         assert_int_equal(fc_test_home_call(home, FC_VERB_TAKEDOWN_LOCAL, &arguments, NULL), FC_OK);
         assert_int_equal(content(home, "urn:a", &bytes), on ? FC_E_WITHHELD : FC_E_MISSING);
     }
-    fc_pack_array(&arguments, 1);
+    fc_pack_array(&arguments, 2);
     fc_message_put_hash(&arguments, &key_hash);
+    fc_pack_uint(&arguments, false);
     assert_int_equal(fc_test_home_call(home, FC_VERB_PIN, &arguments, NULL), FC_E_MISSING);
 }
 
@@ -494,9 +502,10 @@ static void what_a_node_says_of_itself(void **state)
     assert_int_equal(fc_test_home_call(home, FC_VERB_RECORD, &arguments, &body), FC_OK);
 
     /* the arrival log: charter, certificate, head; resumable */
-    fc_pack_array(&arguments, 2);
+    fc_pack_array(&arguments, 3);
     fc_pack_uint(&arguments, 0);
     fc_pack_uint(&arguments, 2);
+    fc_pack_uint(&arguments, UINT32_MAX);
     assert_int_equal(fc_test_home_call(home, FC_VERB_RECORDS, &arguments, &body), FC_OK);
     fc_unpack_array(&body, 2, 2);
     assert_int_equal(fc_unpack_array(&body, 0, 9), 2);
@@ -548,9 +557,6 @@ static void proofs_history_verification(void **state)
         assert_int_equal(fc_unpack_array(&body, 0, 9), 0);
         assert_int_equal(fc_unpack_uint(&body, 9), 0);
     }
-    fc_pack_array(&arguments, 1);
-    fc_pack_str(&arguments, fc_span_str("relative/path"));
-    assert_int_equal(fc_test_home_call(home, FC_VERB_BACKUP, &arguments, &body), FC_E_ARG);
 }
 
 /* Arguments that are none, for every verb: an answer with a fault, and nothing else happens. */
@@ -569,7 +575,7 @@ static void nonsense_is_answered(void **state)
         for (size_t i = 0; i < 6; i++) {
             struct fc_buf arguments = {0};
             if ((verb == FC_VERB_BOOTSTRAP || verb == FC_VERB_HUBS ||
-                 verb == FC_VERB_BOOTSTRAP_REPORT) &&
+                 verb == FC_VERB_BOOTSTRAP_REPORT || verb == FC_VERB_INDEX_RENEWAL) &&
                 i == 1) {
                 continue; /* it takes no arguments */
             }
