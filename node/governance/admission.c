@@ -135,7 +135,7 @@ static enum fc_exit write_certificate(struct fc_cli *cli, const struct fc_certif
     return fc_cli_fail(cli, err, "cannot create the certificate");
 }
 
-/* Older releases accept addresses such as "none" in applications and certificates. */
+/* A signed application or certificate may contain any text as an address, such as "none". */
 static void drop_bad_endpoints(struct fc_cli *cli, struct fc_certificate *certificate)
 {
     uint32_t kept = 0;

@@ -343,36 +343,23 @@ enum fc_exit fc_member_fetch_nodes(struct fc_member_client *member, const struct
     return status;
 }
 
-/* Appends the record of one item of /v1/changes. A node of the first release lists only the hash,
- * so the record is then fetched separately. */
+/* Appends the record of one item of /v1/changes, unless it is a head. */
 static enum fc_exit append_record(struct fc_member_client *member,
                                   const struct fc_json_value *change, struct fc_buf *out)
 {
     const char *type = fc_json_get_text(change, "type");
     const char *bytes = fc_json_get_text(fc_json_get(change, "as_signed"), "record");
-    char path[96] = "/v1/records/";
-    uint8_t hash[32];
     struct fc_buf record = {};
-    /* Skip heads, and checkpoints that would each need a request of their own. */
-    if (type && (strcmp(type, "head") == 0 || (!bytes && strcmp(type, "checkpoint") == 0)))
+    if (type && strcmp(type, "head") == 0)
         return FC_EXIT_OK;
 
-    enum fc_err err;
-    if (bytes)
-        err = fc_base64_decode(fc_span_str(bytes), &record);
-    else
-        err = fc_json_get_hex32(change, "record", hash);
-    enum fc_exit status = FC_EXIT_OK;
-    if (err == FC_OK && !bytes) {
-        fc_hex(hash, 32, path + strlen(path));
-        status = send_request(member, path, nullptr, &record);
-    }
+    enum fc_err err = bytes ? fc_base64_decode(fc_span_str(bytes), &record) : FC_E_FORMAT;
     fc_buf_append(out, record.data, record.len);
     fc_buf_finish(&record);
     if (err == FC_OK)
         err = out->len > FC_RECORD_FILE_BYTES_MAX ? FC_E_BOUND : fc_buf_check(out);
     if (err == FC_OK)
-        return status;
+        return FC_EXIT_OK;
     return fc_cli_fail(member->cli, err, "%s: records", member->base);
 }
 

@@ -23,46 +23,25 @@ enum fc_err fc_takedowns_write(const struct fc_ledger *ledger, const struct fc_t
 
 struct writer {
     const struct fc_ledger *ledger;
-    /* When writing takedowns for a dataset's parts, the dataset's takedown, whose reason is copied.
-     * NULL when writing takedowns for blocked entries: the reason then comes from each entry's
-     * block. */
     const struct fc_takedown *dataset;
     struct fc_buf *out;
 };
 
-/* Called for each entry that the node lists. Appends an ordinary takedown of the entry's current
- * version, unless the ledger has one. The reason is copied from the `cause`, which is the dataset's
- * takedown or the block that covers the entry. For example, the block "spam [rule 3: block this
- * key]" gives the reason "spam [under block 3]". */
-static enum fc_err write_version(void *ctx, const struct fc_message_entry *found)
+/* Appends an ordinary takedown of a part's current version, unless the ledger has one. It has the
+ * reason of the dataset's takedown. */
+static enum fc_err write_part(void *ctx, const struct fc_message_entry *found)
 {
     const struct writer *writer = ctx;
     const struct fc_entry *entry = &found->entry;
-    const struct fc_held *block =
-        fc_ledger_block(writer->ledger, &found->participant, entry->key, &entry->key_hash);
-    const struct fc_takedown *cause = writer->dataset;
-    if (!cause && block)
-        cause = &block->takedown;
-    if (!cause || fc_ledger_takedown(writer->ledger, &found->participant, &entry->key_hash,
-                                     &entry->commitment))
+    if (fc_ledger_takedown(writer->ledger, &found->participant, &entry->key_hash,
+                           &entry->commitment))
         return FC_OK;
 
-    struct fc_rule rule = {.reason = cause->reason};
-    char tagged[FC_TEXT_BYTES_MAX + 1];
-    uint64_t serial = 0;
     /* Strip all rule tags from the reason, so that the new record is not itself a rule. Each call
-     * of fc_rule_read() removes the last tag from `rule.reason`. The first tag that is removed has
-     * the block's serial. */
+     * of fc_rule_read() removes the last tag from `rule.reason`. */
+    struct fc_rule rule = {.reason = writer->dataset->reason};
     while (fc_rule_read(rule.reason, &rule))
-        serial = serial ? serial : rule.serial;
-
-    /* For a blocked entry, append "[under block SERIAL]" to the reason, so that lifting the block
-     * withdraws this takedown too. The text fits, because the rule's own tag was longer. */
-    if (!writer->dataset) {
-        snprintf(tagged, sizeof tagged, "%.*s%s" FC_UNDER_BLOCK, (int)rule.reason.len,
-                 (const char *)rule.reason.data, rule.reason.len > 0 ? " " : "", serial);
-        rule.reason = fc_span_str(tagged);
-    }
+        continue;
 
     struct fc_takedown takedown = {.participant = found->participant,
                                    .key = entry->key_hash,
@@ -76,22 +55,7 @@ enum fc_err fc_takedowns_of_parts(struct fc_client *client, const struct fc_ledg
 {
     struct writer writer = {ledger, dataset, out};
     return fc_client_covered(client, &dataset->participant, &dataset->key, FC_COVERED_PARTS,
-                             write_version, &writer);
-}
-
-enum fc_err fc_takedowns_of_blocked(struct fc_client *client, const struct fc_ledger *ledger,
-                                    struct fc_buf *out)
-{
-    struct writer writer = {ledger, nullptr, out};
-    enum fc_err err = FC_OK;
-    for (size_t i = 0; i < fc_ledger_participant_count(ledger) && err == FC_OK; i++) {
-        struct fc_participant member;
-        fc_ledger_participant_at(ledger, i, &member);
-        if (fc_ledger_has_rules(ledger, &member.id))
-            err = fc_client_covered(client, &member.id, nullptr, FC_COVERED_BLOCKED, write_version,
-                                    &writer);
-    }
-    return err;
+                             write_part, &writer);
 }
 
 static bool read_rule(const struct fc_record *record, struct fc_takedown *takedown,

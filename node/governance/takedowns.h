@@ -17,15 +17,10 @@ enum fc_err fc_takedowns_write(const struct fc_ledger *ledger, const struct fc_t
                                struct fc_buf *out);
 
 /* Given the takedown of a dataset, appends an ordinary takedown for each of its parts that has
- * none. */
+ * none. Every node must write these, because the signatures of governors on different nodes merge
+ * only if the records are identical. */
 enum fc_err fc_takedowns_of_parts(struct fc_client *client, const struct fc_ledger *ledger,
                                   const struct fc_takedown *dataset, struct fc_buf *out);
-
-/* Appends an ordinary takedown for each blocked entry whose current version has none, because nodes
- * of earlier releases ignore blocks. Every node writes identical records, so the signatures of
- * governors on different nodes can be merged. */
-enum fc_err fc_takedowns_of_blocked(struct fc_client *client, const struct fc_ledger *ledger,
-                                    struct fc_buf *out);
 
 /* Whether the record is a rule (store/core/record/rule.h). */
 bool fc_takedowns_is_rule(const struct fc_record *record);

@@ -111,59 +111,6 @@ static enum fc_exit last_valid(struct fc_cli *cli, const struct input *input,
     return status;
 }
 
-/* Of the freezes that leave no version valid, the one with the lowest hash; NULL. */
-static const struct fc_held *lowest_freeze(const struct fc_ledger *ledger,
-                                           const struct fc_revocation *removal)
-{
-    const struct fc_held *lowest = NULL;
-    for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
-        const struct fc_held *held = fc_ledger_record_at(ledger, i);
-        if (held->record.type == FC_RECORD_REVOCATION &&
-            held->revocation.mode == FC_REVOKE_FREEZE && held->revocation.last_valid == 0 &&
-            held->revocation.g >= removal->g &&
-            fc_hash_eq(&held->revocation.participant, &removal->participant) &&
-            (!lowest || fc_hash_cmp(&held->record.hash, &lowest->record.hash) < 0))
-            lowest = held;
-    }
-    return lowest;
-}
-
-/* The number in blanks, common and unbreakable ones: a text that differs and reads the same. */
-static void append_blanks(struct fc_buf *text, uint32_t number)
-{
-    for (; number != 0; number >>= 1)
-        fc_buf_append(text, number & 1 ? " " : "\u00a0", number & 1 ? 1 : 2);
-}
-
-/* A removal stands above every freeze. Nodes of the first release look only for the lowest last
- * valid version, which is none here, and then for the lower hash: for their sake blanks are added
- * to the reason until that is this one's. */
-static enum fc_err remove_all(struct fc_revocation *revocation, const struct fc_ledger *ledger,
-                              struct fc_buf *body)
-{
-    enum { TRIES_MAX = 65536 };
-    const struct fc_held *freeze = lowest_freeze(ledger, revocation);
-    const struct fc_span said = revocation->reason;
-    struct fc_buf reason = {0};
-    enum fc_err err = FC_OK;
-    for (uint32_t tries = 0; tries < TRIES_MAX && err == FC_OK; tries++) {
-        fc_buf_clear(body);
-        fc_buf_clear(&reason);
-        fc_buf_append(&reason, said.data, said.len);
-        append_blanks(&reason, tries);
-        revocation->reason = fc_buf_span(&reason);
-        err = fc_buf_check(&reason);
-        if (err == FC_OK)
-            err = fc_revocation_body(revocation, body);
-        struct fc_hash hash = fc_record_hash(FC_RECORD_REVOCATION, fc_buf_span(body));
-        if (err != FC_OK || !freeze || fc_hash_cmp(&hash, &freeze->record.hash) < 0)
-            break;
-    }
-    revocation->reason = (struct fc_span){0};
-    fc_buf_finish(&reason);
-    return err;
-}
-
 /* Makes the removal cover a renewal that governors have begun to sign, which would lift it. */
 static enum fc_err outrank_pending(const struct fc_cli *cli, const struct fc_ledger *ledger,
                                    struct fc_revocation *removal)
@@ -240,11 +187,9 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         enum fc_err err = FC_OK;
         if (input.remove && !input.common.records)
             err = outrank_pending(cli, ledger, &revocation);
-        if (input.remove && err == FC_OK)
-            err = remove_all(&revocation, ledger, &body);
         if (!input.remove)
             status = last_valid(cli, &input, &participant.id, &revocation);
-        if (status == FC_EXIT_OK && !input.remove)
+        if (status == FC_EXIT_OK && err == FC_OK)
             err = fc_revocation_body(&revocation, &body);
         if (err != FC_OK)
             status = fc_cli_fail(cli, err, "cannot create the revocation");

@@ -104,7 +104,6 @@ static enum fc_exit add_rule(struct fc_cli *cli, const struct input *input,
     return FC_EXIT_USAGE;
 }
 
-/* The entry's own record comes last, because the first release signs only that one. */
 static enum fc_exit write_records(struct fc_cli *cli, struct fc_client *client,
                                   const struct input *input, const struct fc_ledger *ledger,
                                   struct fc_takedown takedown, struct fc_buf *records)

@@ -2,16 +2,11 @@
  * validates a list that is given as a file.
  *
  * The list is one "section" of the rules that the governors sign. Its text starts with a summary,
- * one line per issuer, which governors must read before they sign. The public keys follow. The text
- * is published in fixed-size "pieces", each as an entry (a "carrier"). */
+ * one line per issuer, which governors must read before they sign. The public keys follow. */
 #include "node/cmd/governance/issuers.h"
 #include "node/formats/vc_jwt/public_keys.h"
 #include "node/governance/governance.h"
 #include "node/governance/summary/issuers_text.h"
-#include "store/core/rules/section.h"
-
-/* How much of a proposed list `fedcat review` shows in releases 0.3 and 0.4. */
-enum { RELEASED_PREVIEW_BYTES = 2000 };
 
 struct draft {
     struct fc_cli *cli;
@@ -185,35 +180,15 @@ static bool is_in_force(const struct draft *draft)
     return true;
 }
 
-/* A governor must read the first `bytes` of `data`. Warns if releases 0.3 and 0.4 would show less
- * than that. Those releases have no command that prints a proposed list, so the warning lists the
- * commands that fetch its pieces. */
-static void warn_if_long(const struct fc_cli *cli, struct fc_span data, size_t bytes)
-{
-    if (bytes <= RELEASED_PREVIEW_BYTES)
-        return;
-    fc_cli_warn(cli,
-                "warning: a governor must read %zu bytes of this list, but review in releases 0.3 "
-                "and 0.4 shows only the first %d. On such a node, read all of it with:",
-                bytes, RELEASED_PREVIEW_BYTES);
-    for (uint32_t i = 0; (size_t)i * FC_SECTION_PIECE_BYTES < bytes; i++) {
-        char buffer[FC_CARRIER_KEY_BYTES];
-        const struct fc_hash hash = fc_piece_hash(fc_piece_at(data, i));
-        const struct fc_span key = fc_carrier_key(&hash, buffer);
-        fprintf(stderr, "    fedcat get '%.*s'\n", (int)key.len, (const char *)key.data);
-    }
-}
-
 static enum fc_exit write_list(const struct draft *draft, struct fc_buf *data)
 {
     if (is_in_force(draft)) {
         fc_cli_warn(draft->cli, "these issuers are in force already; nothing was proposed");
         return FC_EXIT_OK;
     }
-    const size_t summary_len = fc_issuers_write(draft->list.items, draft->list.count, data);
+    fc_issuers_write(draft->list.items, draft->list.count, data);
     if (data->failed)
         return fc_cli_fail(draft->cli, FC_E_NOMEM, "the list of issuers");
-    warn_if_long(draft->cli, fc_buf_span(data), summary_len);
     return FC_EXIT_OK;
 }
 
@@ -245,17 +220,6 @@ static enum fc_err check_keys(const struct fc_issuers *issuers, struct fc_error 
     return FC_OK;
 }
 
-/* Returns how much of the file a governor must read: only the summary at its start if it is laid
- * out as fc_issuers_write does, and otherwise all of it. */
-static size_t bytes_to_read(const struct fc_issuers *issuers, struct fc_span data)
-{
-    struct fc_buf ours = {};
-    const size_t summary_len = fc_issuers_write(issuers->items, issuers->count, &ours);
-    const bool same = !ours.failed && fc_span_begins(data, fc_span(ours.data, summary_len));
-    fc_buf_finish(&ours);
-    return same ? summary_len : data.len;
-}
-
 enum fc_exit fc_issuers_check_file(struct fc_cli *cli, const char *path, struct fc_span data)
 {
     struct fc_issuers issuers;
@@ -263,9 +227,7 @@ enum fc_exit fc_issuers_check_file(struct fc_cli *cli, const char *path, struct 
     enum fc_err err = fc_issuers_parse(data, &issuers, &error);
     if (err == FC_OK)
         err = check_keys(&issuers, &error);
-    if (err == FC_OK)
-        warn_if_long(cli, data, bytes_to_read(&issuers, data));
-    else
+    if (err != FC_OK)
         fc_cli_warn(cli, "%s: %s. To propose an issuer, use fedcat rules issuer add", path,
                     error.text);
     fc_issuers_finish(&issuers);

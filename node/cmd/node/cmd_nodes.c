@@ -126,8 +126,8 @@ const struct fc_command fc_command_nodes = {
     .name = "nodes",
     .summary = "List all nodes of the federation (fedcat node lists your own)",
     .help = "Shows what each node has announced about itself: its release, and whether it follows "
-            "the rule that makes a federation private. Nothing is shown for a node that runs an "
-            "early release, or that cannot sign with its operator's feed key.\n\n"
+            "the rule that makes a federation private. Nothing is shown for a node that "
+            "cannot sign with its operator's feed key.\n\n"
             "At a terminal, the list also shows each operator's country, and whether this node is "
             "connected to each node.",
     .example = "fedcat nodes",

@@ -49,7 +49,7 @@ static void check(struct argp_state *state)
     enum fc_token_role role;
     if (!read_role(input->role, &role))
         argp_error(state, "--role must be publisher, reader, governor or applicant");
-    /* For a publisher's token the last one counts, as it did in earlier releases. */
+    /* For a publisher's token the last one counts. */
     input->participant = input->named_count > 0 ? input->named[input->named_count - 1] : NULL;
     if (input->named_count > 1 && (input->read || role != FC_TOKEN_PUBLISHER))
         argp_error(state, "--participant can be given only once");

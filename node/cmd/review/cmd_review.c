@@ -405,9 +405,6 @@ static enum fc_exit collect_items(struct fc_cli *cli, const struct input *input,
         status = fc_review_add_applications(cli, ledger, review);
     if (status == FC_EXIT_OK)
         status = fc_review_add_drafts(cli, ledger, review);
-    /* Older releases ignore a block on an entry's key, so its new versions need takedowns too. */
-    if (status == FC_EXIT_OK)
-        status = fc_review_add_blocked(cli, ledger, review);
     if (status != FC_EXIT_OK)
         return status;
     return fc_review_add_renewals(cli, ledger, review);

@@ -74,8 +74,6 @@ void fc_review_print(const struct fc_cli *cli, const struct fc_review *review,
         if (item->part_count > 0)
             printf("    with the %u parts in which the dataset continues\n", item->part_count);
         show_contact(cli, ledger, &item->parsed);
-        if (strcmp(item->kind, "takedown") == 0)
-            puts("    a new version of a blocked key: nodes of earlier releases still show it");
         if (item->readmits)
             puts("    READMISSION: it lifts a revocation; sign it only by its number or with "
                  "--only");

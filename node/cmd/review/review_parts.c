@@ -1,6 +1,6 @@
 /* A dataset that is too large for one entry continues in further entries, its "parts". It is taken
- * down with one record for each part, because earlier releases need them, but governors see and
- * sign these as one decision.
+ * down with one record for each part, because governors' signatures merge only if their nodes write
+ * identical records. Governors see and sign these as one decision.
  *
  * To that end, the parts' items are moved to the end of the review's list (the last
  * `review->part_count` items), which is not shown. Each has the id of its dataset's item in

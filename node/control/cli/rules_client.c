@@ -98,10 +98,9 @@ enum fc_err fc_client_covered(struct fc_client *client, const struct fc_hash *pa
         struct fc_unpack in;
         fc_pack_array(&arguments, 4);
         fc_message_put_hash(&arguments, participant);
-        fc_message_put_hash_or_nil(&arguments, which == FC_COVERED_BLOCKED ? nullptr : key_hash);
-        /* The third argument asks the node to scan the feed rather than look up one entry. */
-        fc_pack_uint(&arguments, which != FC_COVERED_ENTRY);
-        /* The fourth is the cursor: the key hash of the last entry of the previous page. */
+        fc_message_put_hash(&arguments, key_hash);
+        fc_pack_uint(&arguments, which == FC_COVERED_PARTS);
+        /* The cursor is the key hash of the last entry of the previous page. */
         fc_message_put_hash_or_nil(&arguments, first ? nullptr : &entry.entry.key_hash);
         err = fc_client_call(client, FC_VERB_COVERED, &arguments, &in);
         if (err != FC_OK)

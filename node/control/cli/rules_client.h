@@ -33,9 +33,8 @@ enum fc_err fc_client_blocks(struct fc_client *client,
                              fc_block_each *each, void *ctx);
 
 /* Selects the entries that fc_client_covered visits. ENTRY is the one entry with the given key
- * hash. PARTS are the further entries in which that entry continues, if it is a large dataset.
- * BLOCKED are all entries of the feed that a block covers; the key hash is then ignored. */
-enum fc_covered { FC_COVERED_ENTRY, FC_COVERED_PARTS, FC_COVERED_BLOCKED };
+ * hash. PARTS are the further entries in which that entry continues, if it is a large dataset. */
+enum fc_covered { FC_COVERED_ENTRY, FC_COVERED_PARTS };
 
 /* Calls `each` for the entries of a participant's feed that `which` selects. The callback must not
  * use the client. */

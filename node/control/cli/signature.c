@@ -115,7 +115,6 @@ static void add_why(struct fc_json *json, const struct fc_credential *credential
     fc_json_end(json);
 }
 
-/* "certificate" is older than the others. */
 static void add_chain(struct fc_json *json, const struct fc_chain *chain)
 {
     fc_json_text(json, "certificate", chain->count > 0 ? chain->subjects[0] : NULL);

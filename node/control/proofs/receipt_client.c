@@ -30,8 +30,7 @@ static enum fc_err explain_status(unsigned status, struct fc_span body, struct f
                            "It returned HTTP %u, and does not seem to be a fedcat node.", status);
     } else if (status == 404) {
         (void)fc_error_set(error, err,
-                           "It gives no receipts: it runs an earlier release, or the URL is "
-                           "not that of its front page.");
+                           "It gives no receipts at this URL: give that of its front page.");
     } else {
         if (strcmp(code, "OTHER_HEAD") == 0)
             err = FC_E_STALE;

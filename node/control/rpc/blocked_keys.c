@@ -132,9 +132,7 @@ enum fc_err fc_service_lifted(struct fc_call *call)
 
 struct covered_listing {
     struct fc_page page;
-    struct fc_hash participant;
-    /* The key hash of the entry whose parts are wanted, or NULL for all blocked entries. */
-    const struct fc_hash *dataset;
+    struct fc_hash participant, key_hash;
 };
 
 static enum fc_err put_entry(struct covered_listing *covered_listing, const struct fc_entry *entry)
@@ -147,48 +145,37 @@ static enum fc_err put_entry(struct covered_listing *covered_listing, const stru
     return FC_OK;
 }
 
-static enum fc_err put_if_covered(void *ctx, const struct fc_entry *entry)
+static enum fc_err put_if_part(void *ctx, const struct fc_entry *entry)
 {
     struct covered_listing *covered_listing = ctx;
-    const struct fc_ledger *ledger = fc_replica_ledger(covered_listing->page.call->replica);
     /* For a part of a large dataset, `subject` is the dataset's key hash. For any other entry it is
      * the entry's own. */
     struct fc_hash subject = fc_rule_subject(entry->key, &entry->key_hash);
-    bool covered;
-    if (covered_listing->dataset)
-        covered = fc_hash_eq(&subject, covered_listing->dataset) &&
-                  !fc_hash_eq(&subject, &entry->key_hash);
-    else
-        covered = fc_ledger_block(ledger, &covered_listing->participant, entry->key,
-                                  &entry->key_hash) != nullptr;
-    if (!covered)
+    if (!fc_hash_eq(&subject, &covered_listing->key_hash) || fc_hash_eq(&subject, &entry->key_hash))
         return FC_OK;
     return put_entry(covered_listing, entry);
 }
 
-/* Handles COVERED, whose arguments are [participant, key hash or nil, scan, cursor]. It lists:
- * - without a key hash, all of the participant's blocked entries;
- * - with a key hash and `scan`, the parts of that entry;
- * - with a key hash alone, that entry itself. */
+/* Handles COVERED, whose arguments are [participant, key hash, wants parts, cursor]. It lists
+ * either the parts of that entry, or the entry itself. */
 enum fc_err fc_service_covered(struct fc_call *call)
 {
     struct covered_listing covered_listing = {.page = {.call = call, .max = UINT16_MAX}};
-    struct fc_hash key_hash, last;
+    struct fc_hash last;
     struct fc_buf entry_buf = {};
     struct fc_entry entry;
     covered_listing.participant = fc_message_get_hash(&call->in);
-    covered_listing.dataset =
-        fc_message_get_hash_or_nil(&call->in, &key_hash) ? &key_hash : nullptr;
-    bool scan = fc_unpack_uint(&call->in, 1) == 1;
+    covered_listing.key_hash = fc_message_get_hash(&call->in);
+    const bool wants_parts = fc_unpack_uint(&call->in, 1) == 1;
     const struct fc_hash *after = fc_message_get_hash_or_nil(&call->in, &last) ? &last : nullptr;
 
     enum fc_err err = fc_call_ready(call);
-    if (err == FC_OK && (scan || !covered_listing.dataset)) {
+    if (err == FC_OK && wants_parts) {
         err = fc_replica_entries_all(call->replica, &covered_listing.participant, after,
-                                     put_if_covered, &covered_listing);
+                                     put_if_part, &covered_listing);
     } else if (err == FC_OK) {
-        err = fc_replica_entry(call->replica, &covered_listing.participant, &key_hash, &entry_buf,
-                               &entry);
+        err = fc_replica_entry(call->replica, &covered_listing.participant,
+                               &covered_listing.key_hash, &entry_buf, &entry);
         if (err == FC_OK)
             err = put_entry(&covered_listing, &entry);
     }

@@ -51,9 +51,7 @@ static enum fc_delivery_result classify_response(struct fc_delivery *delivery,
 
     if (status == 400 || status == 404 || status == 405 || status == 413)
         snprintf(delivery->refusal, sizeof delivery->refusal,
-                 "HTTP %u: the node does not take a record, perhaps because it runs an older "
-                 "release; pass the record on as a file",
-                 status);
+                 "HTTP %u: the node does not take this record; pass it on as a file", status);
     else
         snprintf(delivery->refusal, sizeof delivery->refusal, "HTTP %u: %s", status, detail);
     return FC_DELIVERY_REFUSED;

@@ -92,8 +92,7 @@ static enum fc_err write_request(struct fc_progress_poller *poller,
     return err;
 }
 
-/* Failures are ignored: the forwarder already reports unreachable nodes, and earlier releases do
- * not answer this request. */
+/* Failures are ignored: the forwarder already reports unreachable nodes. */
 static void poll_node(struct fc_progress_poller *poller, struct fc_fetch *fetch, const char *url,
                       struct fc_span request)
 {

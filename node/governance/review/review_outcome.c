@@ -169,8 +169,6 @@ static enum fc_exit send_for_review(struct fc_cli *cli, struct fc_member_client 
     else
         status = fc_member_submit_for_review(member, fc_buf_span(&whole));
     fc_buf_finish(&whole);
-    if (is_charter && status == FC_EXIT_REFUSED)
-        fc_cli_warn(cli, "the charter was not sent: older releases take charters only as files");
     return status;
 }
 

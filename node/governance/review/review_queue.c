@@ -432,34 +432,6 @@ enum fc_exit fc_review_add_renewals(struct fc_cli *cli, const struct fc_ledger *
     return status;
 }
 
-/* -- new versions of blocked keys -------------------------------------------------------------- */
-
-enum fc_exit fc_review_add_blocked(struct fc_cli *cli, const struct fc_ledger *ledger,
-                                   struct fc_review *review)
-{
-    const struct fc_buf no_carry_list = {};
-    struct fc_record_file file = {};
-    struct fc_client *client = nullptr;
-    if (fc_client_open(cli, &client) != FC_OK)
-        return cli->status;
-    enum fc_err err = fc_takedowns_of_blocked(client, ledger, &file.bytes);
-    fc_client_close(client);
-    if (err == FC_OK && file.bytes.len > 0)
-        err = fc_record_file_split(&file);
-
-    enum fc_exit status = FC_EXIT_OK;
-    if (err != FC_OK)
-        status = fc_cli_fail(cli, err, "cannot list the blocked entries");
-    for (size_t i = 0; i < file.count && status == FC_EXIT_OK; i++) {
-        size_t old_count = review->count;
-        status = add_record(cli, "blocked entries", &file.records[i], &no_carry_list, review);
-        if (review->count > old_count)
-            review->items[old_count].kind = "takedown";
-    }
-    fc_record_file_finish(&file);
-    return status;
-}
-
 /* -- signatures -------------------------------------------------------------------------------- */
 
 bool fc_review_is_on_hold(const struct fc_review_item *item)

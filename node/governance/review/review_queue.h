@@ -29,7 +29,6 @@ struct fc_review_item {
      * - "application": a certificate drafted here for an applicant;
      * - "signature": an existing record, to be co-signed;
      * - "renewal": a certificate drafted here to replace one that expires soon;
-     * - "takedown": see fc_review_add_blocked;
      * - "lapsed": a repeat of a decision that lost its force when the charter changed. */
     const char *kind;
 
@@ -118,12 +117,6 @@ enum fc_exit fc_review_add_file(struct fc_cli *cli, const char *path,
  * already. */
 enum fc_exit fc_review_add_renewals(struct fc_cli *cli, const struct fc_ledger *ledger,
                                     struct fc_review *review);
-
-/* A block is a rule that covers all versions of an entry, but nodes of earlier releases ignore it.
- * For their sake, this adds an ordinary takedown for each blocked entry whose current version has
- * none. */
-enum fc_exit fc_review_add_blocked(struct fc_cli *cli, const struct fc_ledger *ledger,
-                                   struct fc_review *review);
 
 /* Adds the charter drafts received over HTTP, merging their copies. */
 enum fc_exit fc_review_add_drafts(struct fc_cli *cli, const struct fc_ledger *ledger,

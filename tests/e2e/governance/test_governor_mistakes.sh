@@ -72,13 +72,12 @@ run 5 desk charter sign next.fcr --records old.fcr -k bruno.key
 said "block the key"
 run 0 one submit block.fcr
 
-# The takedown for older releases goes with the block.
+# A new version under a blocked key needs no further decision.
 offer docs bad "a second version"
 fc one publish docs >/dev/null 2>&1 || true
 run 0 one review --yes -k alice.key
-pending_is 1
-take 0 --lift "${both[@]}" --submit -o lift.fcr
 pending_is 0
+take 0 --lift "${both[@]}" --submit -o lift.fcr
 take 0 --reason other -k alice.key -o late.fcr
 take 0 --reason third "${both[@]}" --submit -o decision.fcr
 take 0 --lift "${both[@]}" --submit -o lift.fcr

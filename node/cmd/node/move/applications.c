@@ -457,8 +457,7 @@ static enum fc_exit submit_to_own_node(struct fc_cli *cli, struct fc_span record
     return status;
 }
 
-/* With the continuation stored, the running node submits it if the certificate arrives alone. That
- * happens when a node of an earlier release has passed it on. */
+/* With the continuation stored, the running node submits it if the certificate arrives alone. */
 static enum fc_exit submit_continuations(struct applying *applying)
 {
     struct fc_cli *cli = applying->cli;
@@ -492,8 +491,8 @@ static const char *accepting_url(const struct fc_join_request *join)
     return nullptr;
 }
 
-/* A refusal is no failure, because the file serves as well. Nodes of earlier releases refuse every
- * pair, and any node limits how many one address may send. */
+/* A refusal is no failure, because the file serves as well. A node limits how many pairs one
+ * address may send. */
 static void submit_open_pairs(struct applying *applying, struct fc_join_request *join)
 {
     struct fc_cli *cli = applying->cli;

@@ -342,7 +342,7 @@ static enum fc_exit leave_file(struct fc_cli *cli, const struct situation *now, 
     if (err == FC_OK)
         fc_cli_warn(cli,
                     "give %s to the operator of a running hub, who runs: fedcat review "
-                    "recovery.fcr (before release 0.4: fedcat submit recovery.fcr). Or run this "
+                    "recovery.fcr. Or run this "
                     "command again with --via URL, a member's page",
                     path);
     else
@@ -374,8 +374,7 @@ static enum fc_exit check_place(struct fc_cli *cli, const struct fc_key *node_ke
     } else if (status == FC_EXIT_OK) {
         fc_cli_warn(cli, "peers still refuse this node, because other nodes fill the operator's "
                          "quota. Drop those that are not yours (fedcat node drop), run fedcat "
-                         "records -o FILE, and have a hub's operator run fedcat review FILE "
-                         "(before release 0.4: submit)");
+                         "records -o FILE, and have a hub's operator run fedcat review FILE");
         status = FC_EXIT_PARTLY;
     }
     fc_ledger_destroy(ledger);

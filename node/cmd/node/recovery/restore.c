@@ -122,8 +122,7 @@ static void explain_manual_delivery(const struct fc_cli *cli)
 {
     fc_cli_warn(cli,
                 "peers refuse this node until they know it. Give %s/new-node.fcr to the operator "
-                "of a running hub, who runs: fedcat review new-node.fcr (before release 0.4: "
-                "fedcat submit new-node.fcr). If this node was the only "
+                "of a running hub, who runs: fedcat review new-node.fcr. If this node was the only "
                 "hub, give it to every member. Or add --via URL, a member's page. If the "
                 "federation has no other node, nobody needs the file",
                 cli->home.path);

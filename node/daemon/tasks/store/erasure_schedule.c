@@ -48,7 +48,7 @@ static void reap(struct fc_erasure_schedule *schedule, uint64_t within_ms, uint6
 }
 
 /* When fedcat replaces a store, it sets the old one aside in the home. This warns that such stores
- * will be deleted, because earlier releases set them aside without saying so. */
+ * will be deleted, which their operator may not have been told. */
 static void announce_set_aside(const struct fc_erasure_schedule *schedule)
 {
     struct fc_directory files;
