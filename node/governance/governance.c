@@ -14,14 +14,6 @@
 #include "store/util/config/quantity.h"
 #include "store/util/pack.h"
 
-void fc_governance_ignore_option(const struct fc_option *option, const char *arg,
-                                 struct argp_state *state)
-{
-    (void)option;
-    (void)arg;
-    (void)state;
-}
-
 static enum fc_err open_file(struct fc_cli *cli, const char *path, struct fc_ledger **ledger)
 {
     struct fc_record_file file;

@@ -31,13 +31,7 @@ struct fc_governance_input {
      "Validate against the records in FILE (charters first) instead of this node's",               \
      FC_TEXT(common.records), .group = 1}
 
-/* For a command that reads no records file. Earlier releases accepted --records there too, so
- * scripts may pass it. */
-#define FC_GOVERNANCE_OPTIONS_WITHOUT_RECORDS                                                      \
-    FC_GOVERNANCE_SIGNING_OPTIONS,                                                                 \
-    {"records", 0, "FILE", "Has no effect on this command", FC_CALL(fc_governance_ignore_option),  \
-     .group = 1}
-
+/* For a command that reads no records file. */
 #define FC_GOVERNANCE_SIGNING_OPTIONS                                                              \
     {"key", 'k', "KEY", "Sign with this key: a file, or a name in keys/ (may be repeated)",        \
      FC_TEXTS(common.keys, common.key_count), .group = 1},                                         \
@@ -45,9 +39,6 @@ struct fc_governance_input {
     {"submit", 0, NULL, "Submit the record to this node if it has enough signatures",              \
      FC_FLAG(common.submit), .group = 1}
 /* clang-format on */
-
-void fc_governance_ignore_option(const struct fc_option *option, const char *arg,
-                                 struct argp_state *state);
 
 /* A ledger filled from `records` (a file), or from this node, running or not. On failure the line
  * is printed and *ledger is NULL. */

@@ -30,7 +30,7 @@ static const struct fc_option options[] = {
     {"quota-ops", 0, "N", "Maximum operations per delta (default: 8192)",
      FC_NUMBER(ops, FC_OPS_MAX)},
     {"quota-nodes", 0, "N", "Maximum nodes per operator (default: 8)", FC_NUMBER(nodes, 1000)},
-    FC_GOVERNANCE_OPTIONS_WITHOUT_RECORDS,
+    FC_GOVERNANCE_SIGNING_OPTIONS,
     FC_ARGUMENT(verb, NULL),
     {0}};
 

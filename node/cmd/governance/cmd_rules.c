@@ -108,7 +108,7 @@ static const struct fc_option options[] = {
      FC_TEXT(edit.amend)},
     {"fresh", 0, nullptr, "Start from an empty rule set or list", FC_FLAG(edit.fresh)},
     {"reason", 0, "TEXT", "Reason for the change, visible to everyone", FC_TEXT(reason)},
-    FC_GOVERNANCE_OPTIONS_WITHOUT_RECORDS,
+    FC_GOVERNANCE_SIGNING_OPTIONS,
     FC_ARGUMENT(action_name, nullptr),
     FC_ARGUMENTS(arguments, argument_count, nullptr),
     {0}};

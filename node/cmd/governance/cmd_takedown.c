@@ -19,7 +19,7 @@ static const struct fc_option options[] = {
     {"this-version", 0, NULL, "Take down the current version only, without blocking the key",
      FC_FLAG(this_version)},
     {"reason", 0, "TEXT", "Reason for the takedown, visible to everyone", FC_TEXT(reason)},
-    FC_GOVERNANCE_OPTIONS_WITHOUT_RECORDS,
+    FC_GOVERNANCE_SIGNING_OPTIONS,
     FC_ARGUMENT(participant, NULL),
     FC_ARGUMENT(key, "missing argument: expected PARTICIPANT KEY"),
     {0}};

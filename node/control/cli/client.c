@@ -173,9 +173,6 @@ static const char *without_node(const struct fc_command *command)
          ". To work without a node, pass the federation's id or charter with --federation"},
     };
     for (const struct fc_option *at = command->options; at && at->kind != FC_OPTION_NONE; at++) {
-        /* An option that is accepted only for the sake of old scripts stores no text. */
-        if (at->kind != FC_OPTION_TEXT)
-            continue;
         for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++)
             if (at->name && strcmp(at->name, ways[i].option) == 0)
                 return ways[i].text;

@@ -117,8 +117,8 @@ grep -q "may be a duplicate: same name" err
 # -- the records file, for a governor without a node
 fc desk records "$page" --federation "$federation" -o fetched.fcr --json | jq -e ".participants == $(members)" >/dev/null
 refused 5 "not those of the federation" fc desk records "$page" --federation "$who" -o other.fcr
-refused 4 "no node found.*--home)$" fc desk takedown Other urn:entry --reason Spam --records fetched.fcr
-refused 4 "no node found.*--home)$" fc desk rules private on --records fetched.fcr
+refused 4 "no node found.*--home)$" fc desk takedown Other urn:entry --reason Spam
+refused 4 "no node found.*--home)$" fc desk rules private on
 refused 4 "no node found.*with --records$" fc desk revoke Other --remove
 fc desk revoke Other --remove --records fetched.fcr --key alice.key -o removal.fcr >/dev/null 2>err
 ! grep -q "out of date" err || fail "$(cat err)"
