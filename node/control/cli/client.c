@@ -211,7 +211,7 @@ static enum fc_err read_contexts(const struct fc_cli *cli)
 static enum fc_err greet(struct fc_client *client)
 {
     const enum fc_err err = fc_client_call(client, FC_VERB_HELLO, NULL, NULL);
-    client->is_other_release = err == FC_E_VERSION || err == FC_E_FORMAT;
+    client->is_other_release = err == FC_E_DENIED || err == FC_E_FORMAT;
     if (!client->is_other_release)
         return err;
     fc_cli_warn(client->cli, "%s: " FC_OTHER_RELEASE, client->cli->home.path);

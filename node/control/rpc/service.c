@@ -45,7 +45,7 @@ enum fc_err fc_service_parse(struct fc_span request, enum fc_verb *verb, struct 
         return in.err;
     }
     if (!fc_span_eq(fc_unpack_str(&in, RELEASE_BYTES), fc_span_str(FEDCAT_VERSION))) {
-        return FC_E_VERSION;
+        return FC_E_DENIED;
     }
     *verb = (enum fc_verb)fc_unpack_uint(&in, INT16_MAX);
     *arguments = fc_unpack_bin(&in, FC_REQUEST_BYTES_MAX);
@@ -100,7 +100,7 @@ static enum fc_err handle(struct fc_service *service, struct fc_span request, ui
     enum fc_verb verb;
     enum fc_err err = fc_service_parse(request, &verb, &arguments);
     if (err != FC_OK) {
-        fc_service_response(err, err == FC_E_VERSION ? FC_OTHER_RELEASE : "the request is malformed",
+        fc_service_response(err, err == FC_E_DENIED ? FC_OTHER_RELEASE : "the request is malformed",
                             fc_span(NULL, 0), response);
         return fc_buf_check(response);
     }

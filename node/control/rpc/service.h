@@ -20,13 +20,13 @@
 #include "store/core/replica/replica.h"
 #include "store/util/json/json.h"
 
-/* The text of FC_E_VERSION, whichever side finds the difference. */
+/* What the node answers, and what a command prints, whichever of them is newer. */
 #define FC_OTHER_RELEASE                                                                           \
     "the running node and this command are of different releases: restart the node"
 
 enum { FC_SERVICE_PAGE_BYTES = 512 * 1024 };
 enum {
-    /* What comes before the arguments: the array's header, the release with its header, the verb. */
+    /* Before the arguments come the array's header, the release with its header, and the verb. */
     FC_REQUEST_PREFIX_BYTES = 1 + 1 + (sizeof FEDCAT_VERSION - 1) + 1,
     /* A batch of documents with their frames' overhead, and room. */
     FC_REQUEST_BYTES_MAX = 8 * 1024 * 1024,
@@ -88,13 +88,13 @@ enum {
                                                    position]: what came since that the query       \
                                                    finds; of another epoch: from now on */         \
     X(BOOTSTRAP_REPORT, bootstrap_report, 29, false) /* [] -> [JSON or empty, revocation or nil] */\
+    X(HELLO, hello, 31, false)                  /* [] -> []; shows that the releases are equal */  \
     X(KEY_PROBLEMS, key_problems, 41, false)    /* [] -> [[reason, key name, participant,          \
                                                    its name, certificate]...] */                   \
     X(TRANSFER, transfer, 43, false)            /* [] -> [feeds complete, known, entries received, \
                                                    expected] */                                    \
     X(CONDITIONS, conditions, 44, false)        /* [] -> [JSON: what needs the operator] */        \
     X(PORTS, ports, 46, false)                  /* [] -> [its TCP ports, two bytes each] */        \
-    X(HELLO, hello, 31, false)                  /* [] -> []; shows that the releases are equal */  \
     X(BLOCKS, blocks, 60, false)                /* [participant or nil, hosted only, skip] ->      \
                                                    [[block...], more] */                           \
     X(COVERED, covered, 61, false)              /* [participant, H(key), its parts instead, after  \
@@ -226,7 +226,7 @@ struct fc_service {
 
 /* Writes a request around packed arguments. Appends. */
 void fc_service_request(enum fc_verb verb, struct fc_span arguments, struct fc_buf *out);
-/* FC_E_FORMAT; FC_E_VERSION if the request does not name this release. */
+/* FC_E_FORMAT; FC_E_DENIED if the request does not name this release. */
 enum fc_err fc_service_parse(struct fc_span request, enum fc_verb *verb,
                              struct fc_span *arguments);
 void fc_service_response(enum fc_err code, const char *text, struct fc_span body,

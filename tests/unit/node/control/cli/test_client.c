@@ -69,7 +69,7 @@ static void a_node_of_this_release_is_used(void **state)
 static void a_node_of_another_release_is_refused(void **state)
 {
     (void)state;
-    static const enum fc_err refusals[] = {FC_E_VERSION, FC_E_FORMAT};
+    static const enum fc_err refusals[] = {FC_E_DENIED, FC_E_FORMAT};
     for (size_t i = 0; i < sizeof refusals / sizeof refusals[0]; i++) {
         enum fc_exit status;
         assert_int_equal(open_node_that_answers(refusals[i], &status), FC_E_VERSION);

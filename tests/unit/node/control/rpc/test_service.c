@@ -616,7 +616,7 @@ static void only_requests_of_this_release_are_answered(void **state)
         fc_pack_bin(&request, fc_span("\x90", 1));
         assert_int_equal(fc_service_run(&home->service, fc_buf_span(&request), 1, &response), FC_OK);
         assert_int_equal(fc_service_read(fc_buf_span(&response), &code, &text, &body), FC_OK);
-        assert_int_equal(code, FC_E_VERSION);
+        assert_int_equal(code, FC_E_DENIED);
         assert_true(fc_span_eq(text, fc_span_str(FC_OTHER_RELEASE)));
         assert_int_equal(body.len, 0);
         fc_buf_finish(&response);
