@@ -31,7 +31,6 @@ struct fc_governance_input {
      "Validate against the records in FILE (charters first) instead of this node's",               \
      FC_TEXT(common.records), .group = 1}
 
-/* For a command that reads no records file. */
 #define FC_GOVERNANCE_SIGNING_OPTIONS                                                              \
     {"key", 'k', "KEY", "Sign with this key: a file, or a name in keys/ (may be repeated)",        \
      FC_TEXTS(common.keys, common.key_count), .group = 1},                                         \

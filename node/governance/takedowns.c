@@ -1,9 +1,6 @@
 #include "node/governance/takedowns.h"
 
-#include <inttypes.h>
-
 #include "node/control/cli/rules_client.h"
-#include "store/core/ledger/preview.h"
 #include "store/core/ledger/rules.h"
 #include "store/core/rules/privacy.h"
 

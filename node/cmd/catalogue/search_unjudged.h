@@ -6,8 +6,7 @@
 #include "store/search/parse/query_types.h"
 
 /* Prints a line for each filter whose fact some entries do not state, and then the search's note.
- * `unjudged` is the JSON object of unjudged_json.h, or is empty if the node is too old to send it.
- */
+ * `unjudged` is the JSON object of unjudged_json.h. */
 void fc_search_print_unjudged(const struct fc_cli *cli, struct fc_span unjudged);
 
 /* For --json: copies the members of `unjudged` into the open object. The object gets one note at

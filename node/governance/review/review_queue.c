@@ -7,7 +7,6 @@
 #include "node/control/render/record_text.h"
 #include "node/governance/governance.h"
 #include "node/governance/summary/no_effect.h"
-#include "node/governance/takedowns.h"
 #include "node/os/clock.h"
 #include "node/state/home/applications.h"
 #include "node/state/home/certificate_expiry.h"

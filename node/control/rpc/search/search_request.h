@@ -5,8 +5,7 @@
 #include "store/search/read/query_result.h"
 #include "store/util/pack.h"
 
-/* The number of fields in the response and in each of its hits. The response's first is the total.
- */
+/* The number of fields in the response, whose first is the total, and in each of its hits. */
 enum { FC_SEARCH_RESPONSE_FIELDS = 20, FC_SEARCH_HIT_FIELDS = 35 };
 
 /* Unless they have a comment, the members are those of struct fc_query. All are borrowed. */
