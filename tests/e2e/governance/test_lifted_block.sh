@@ -67,11 +67,11 @@ ask "$record" -H 'Accept: application/json'
 said lift
 cleared
 
-# The takedown of a version that was published during the block belongs to the block.
+# The takedown of a version that was published during the block belongs to the block if it says so.
 takedown $o/renewed --reason "$accusation"
 offer docs renewed "second text"
 fc hub publish docs/renewed.json >/dev/null 2>&1
-fc hub review "${both[@]}" --yes >/dev/null
+takedown $o/renewed --this-version --reason "$accusation [under block 1]"
 takedown $o/renewed --lift
 tells_of_lift $o/renewed
 
