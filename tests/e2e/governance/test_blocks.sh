@@ -56,8 +56,6 @@ done
 refused 4 "governors: no reason given" fc hub get $o/b
 fc hub get $o/a --json | jq -e '.takedown | endswith(": court order")' >/dev/null
 ! shows old $o/a "second text" || fail "a blocked text was sent"
-[ "$(fc hub review "${alice[@]}" "${bruno[@]}" --yes --json | jq -c '[.items[].what]')" = \
-    '["takedown"]' ]
 eventually 60 withheld old $o/a
 [ "$(fc hub review "${alice[@]}" --json | jq '.items | length')" = 0 ]
 

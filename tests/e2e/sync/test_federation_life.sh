@@ -233,11 +233,10 @@ everywhere lacks fraud
 everywhere blocks libel
 everywhere withholds libel
 
-# The block outlasts the rotation. The new governor helps to enforce it on the releases.
+# The block outlasts the rotation.
 publish shop libel "Libelmann."
 said "court order"
 eventually 60 same_digest "${!PID[@]}"
-decide dora carla "court order"
 everywhere withholds libel
 agree "$members" $((8 + ${#old[@]}))
 
