@@ -544,7 +544,7 @@ static void read_lone_currency(struct fc_reading *reading)
 {
     const size_t lone = find_lone_currency(reading);
     struct fc_extent extent = {lone, lone, false};
-    if (lone == FC_NO_PHRASE || reading->request->cannot_convert)
+    if (lone == FC_NO_PHRASE)
         return;
     fc_extent_add(&extent, fc_phrase_before(reading, lone, FC_ROLE(IN), 0));
     fc_extent_add_negation(reading, &extent);

@@ -324,8 +324,7 @@ static void add_defaults(struct fc_reading *reading, const struct given *given,
     else if (given->budget_currency)
         currency = given->budget_currency;
     (void)snprintf(query, sizeof query, "currency:%s", currency);
-    if (!given->has_currency && !fc_requirement_on(reading, "currency") &&
-        !reading->request->cannot_convert)
+    if (!given->has_currency && !fc_requirement_on(reading, "currency"))
         add_part(reading, sentence, part, query, "");
 }
 

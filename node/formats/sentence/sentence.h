@@ -38,7 +38,6 @@ struct fc_sentence_request {
     /* Filters and options that apply beside the text, such as a page's parameters, in the syntax of
      * queries. They count like typed ones, but are not among the parts. */
     struct fc_span filters;
-    bool cannot_convert; /* the node is too old for `currency:` */
     /* Runs an ordinary search as the reader, so that restricted offers cannot leak, and adds up to
      * `limit` hits to `found`. */
     enum fc_err (*lookup)(void *ctx, const char *query, uint32_t limit,

@@ -10,9 +10,6 @@
 #include "store/model/description/attributes.h"
 
 struct fc_facet_definition {
-    /* Identifies the facet in the control protocol. It never changes, so a new facet takes the next
-     * unused number, and its row can go anywhere before CONFORMS. */
-    uint8_t number;
     /* The form in which the facet's values are stored and counted. */
     enum {
         FC_FACET_AS_NAMED,  /* counted by code, or else as written */
@@ -45,147 +42,138 @@ struct fc_facet_definition {
       SYNTAX(.example = "service", .read = read_kind,                                              \
              .values = "service, data-service, dataset, participant, resource, compliance, "       \
                "credential, did, other"),                                                          \
-      .number = 0, .form = FC_FACET_AS_FOLDED)                                                     \
+      .form = FC_FACET_AS_FOLDED)                                                                  \
     X(COUNTRY, "country", "",                                                                      \
       "**the provider's** country: a code or a name in any European language (`FR`, `France`, "    \
       "`Frankreich`); `EU` is any member state",                                                   \
       SYNTAX(.example = "FR,DE", .read = read_country, .values = "FR, DE, ..., Italia, Polska"),   \
-      .number = 1, .form = FC_FACET_AS_FOLDED)                                                     \
+      .form = FC_FACET_AS_FOLDED)                                                                  \
     X(THEME, "theme", "domain",                                                                    \
       "as written in documents (for an IRI, its last segment); the EU data themes also match "     \
       "in any of their languages",                                                                 \
       SYNTAX(.example = "TECH"),                                                                   \
-      .number = 2, .form = FC_FACET_AS_FOLDED)                                                     \
+      .form = FC_FACET_AS_FOLDED)                                                                  \
     X(LANGUAGE, "language", "lang",                                                                \
       "a code, or the name in any European language; any of the languages that the entry "         \
       "declares or, if it declares none, those of its titles",                                     \
       SYNTAX(.example = "de", .read = read_language),                                              \
-      .number = 3, .form = FC_FACET_AS_FOLDED, CODES(LANGUAGE))                                    \
+      .form = FC_FACET_AS_FOLDED, CODES(LANGUAGE))                                                 \
     X(LABEL, "label", "certification",                                                             \
       "any label or certification that the entry names, in any spelling and even if it has "       \
       "ended, or that is attested; a standard that it conforms to matches `keyword` instead",      \
       SYNTAX(.example = "HDS"),                                                                    \
-      .number = 4, .form = FC_FACET_AS_FOLDED)                                                     \
+      .form = FC_FACET_AS_FOLDED)                                                                  \
     X(STATE, "state", "status", "`active`, `deprecated`, `ended`, `revoked` or `contested`",       \
       SYNTAX(.example = "active", .read = read_state,                                              \
              .values = "active, deprecated, ended, revoked, contested"),                           \
-      .number = 5, .form = FC_FACET_AS_FOLDED)                                                     \
+      .form = FC_FACET_AS_FOLDED)                                                                  \
     X(PROVIDER, "provider", "", "the full IRI or name, or words of these",                         \
       SYNTAX(.example = "nimbus"),                                                                 \
-      .number = 6, .form = FC_FACET_AS_FOLDED)                                                     \
+      .form = FC_FACET_AS_FOLDED)                                                                  \
     X(PARTICIPANT, "participant", "",                                                              \
       "an ID, a prefix of at least eight digits, or words of the legal name",                      \
       SYNTAX(.example = "nimbus"),                                                                 \
-      .number = 7, .form = FC_FACET_AS_FOLDED)                                                     \
+      .form = FC_FACET_AS_FOLDED)                                                                  \
     X(LICENSE, "license", "licence",                                                               \
       "a code (`CC-BY-4.0`), a family (`cc-by`), a name or a URL, of the entry or any of its "     \
       "files; `license:open` is `open:yes`",                                                       \
       SYNTAX(.example = "cc-by", .read = read_license),                                            \
-      .number = 8, CODES(LICENSE), FROM(licenses))                                                 \
+      CODES(LICENSE), FROM(licenses))                                                              \
     X(OPEN, "open", "",                                                                            \
       "`yes` if all of the entry's licences are open, `partly` if some are, `no` if none is",      \
-      SYNTAX(.example = "yes", .read = read_listed, .values = "yes, partly, no"),                  \
-      .number = 9)                                                                                 \
+      SYNTAX(.example = "yes", .read = read_listed, .values = "yes, partly, no"))                  \
     X(FORMAT, "format", "", "the format of any of its files: `csv`, `text/csv` or an IRI",         \
       SYNTAX(.example = "csv,json"),                                                               \
-      .number = 10, CODES(FORMAT), FROM(formats))                                                  \
+      CODES(FORMAT), FROM(formats))                                                                \
     X(ACCESS, "access", "access-rights",                                                           \
       "`public`, `restricted`, `non-public`, another of the EU's access rights, or `other`",       \
       SYNTAX(.example = "public", .read = read_code,                                               \
              .values = "public, restricted, non-public, other"),                                   \
-      .number = 11, CODES(ACCESS), FROM(access_rights), .closed = true)                            \
+      CODES(ACCESS), FROM(access_rights), .closed = true)                                          \
     X(LEGISLATION, "legislation", "",                                                              \
       "an EU act by year and number (`2023/138`), or any act by its IRI",                          \
       SYNTAX(.example = "2023/138"),                                                               \
-      .number = 12, CODES(LEGISLATION), FROM(legislation))                                         \
+      CODES(LEGISLATION), FROM(legislation))                                                       \
     X(HVD, "hvd", "hvd-category",                                                                  \
       "the category of a high-value dataset, such as `geospatial` or `mobility`",                  \
       SYNTAX(.example = "mobility", .read = read_code,                                             \
              .values = "geospatial, environment, meteorological, statistics, companies, "          \
                "mobility, other"),                                                                 \
-      .number = 13, CODES(HVD_CATEGORY), FROM(hvd_categories), .closed = true)                     \
+      CODES(HVD_CATEGORY), FROM(hvd_categories), .closed = true)                                   \
     X(PLACE, "place", "spatial",                                                                   \
       "a place that the data covers, or where a service is offered: a country as above, words "    \
       "of a place's name, or its IRI",                                                             \
-      SYNTAX(.example = "ES"),                                                                     \
-      .number = 14)                                                                                \
+      SYNTAX(.example = "ES"))                                                                     \
     X(HOSTING, "hosting", "hosted",                                                                \
       "any of the places where the data is stored: a country as above, `EU`, or a name",           \
-      SYNTAX(.example = "DE", .counts_unstated = true),                                            \
-      .number = 15)                                                                                \
+      SYNTAX(.example = "DE", .counts_unstated = true))                                            \
     X(HOSTING_ONLY, "hosting-only", "",                                                            \
       "countries, `EU` or `EEA`; every storage location must be known, and be in one of them",     \
       SYNTAX(.example = "EU", .read = read_countries, .is_strict = true, .counts_unstated = true,  \
              .values = "EU, EEA, FR, DE, ..., Italia, Polska"),                                    \
-      .number = 19, .form = FC_FACET_AS_SET)                                                       \
+      .form = FC_FACET_AS_SET)                                                                     \
     X(JURISDICTION, "jurisdiction", "",                                                            \
       "any country whose law the offer says it is under, `EU` or `EEA`",                           \
-      SYNTAX(.example = "US", .counts_unstated = true),                                            \
-      .number = 20)                                                                                \
+      SYNTAX(.example = "US", .counts_unstated = true))                                            \
     X(JURISDICTION_ONLY, "jurisdiction-only", "",                                                  \
       "countries, `EU` or `EEA`; it must have no known legal tie to another country, and the "     \
       "provider's seat and headquarters must be stated",                                           \
       SYNTAX(.example = "EEA", .read = read_countries, .is_strict = true, .counts_unstated = true, \
              .values = "EU, EEA, FR, DE, ..., Italia, Polska"),                                    \
-      .number = 21, .form = FC_FACET_AS_SET)                                                       \
+      .form = FC_FACET_AS_SET)                                                                     \
     X(CERTIFIED, "certified", "",                                                                  \
       "a certificate, claimed or attested, that has not ended: a scheme such as `iso-27001` or "   \
       "`secnumcloud`, an edition or level (`c5:2020:type-2`), or an unlisted scheme's name",       \
       SYNTAX(.example = "iso-27001", .read = read_certificate, .is_strict = true,                  \
              .values = "iso-27001, secnumcloud, c5:2020:type-2",                                   \
              .advice = "a scheme with a listed edition or level, or with none"),                   \
-      .number = 22, CODES(SCHEME))                                                                 \
+      CODES(SCHEME))                                                                               \
     X(EXIT, "exit", "", "`stated`: it gives terms for leaving, such as how data is exported",      \
-      SYNTAX(.example = "stated", .read = read_listed, .values = "stated"),                        \
-      .number = 23)                                                                                \
+      SYNTAX(.example = "stated", .read = read_listed, .values = "stated"))                        \
     X(CATEGORY, "category", "",                                                                    \
       "the category of a service, such as `object-storage`, `storage` or `database`",              \
       SYNTAX(.example = "object-storage", .read = read_code,                                       \
              .values = "compute, storage, object-storage, connectivity, database, ai, software, "  \
                "edge, backup, security, ..."),                                                     \
-      .number = 24, CODES(CATEGORY), FROM(categories), .nested = true, .closed = true)             \
+      CODES(CATEGORY), FROM(categories), .nested = true, .closed = true)                           \
     X(LIFECYCLE, "lifecycle", "",                                                                  \
       "`current` if the offer can be bought today; else what its document says, such as "          \
       "`retired`, or `unavailable` if it or its service has ended",                                \
       SYNTAX(.example = "current", .read = read_listed,                                            \
              .values = "current, retired, withdrawn, obsolete, deprecated, discontinued, "         \
-               "unavailable, unknown"),                                                            \
-      .number = 25)                                                                                \
+               "unavailable, unknown"))                                                            \
     X(PRICE, "price", "",                                                                          \
       "`free`, `paid`, `on-request`, `interruptible`, "                                            \
       "or a range such as `<100EUR`, `10..50CHF` or `<10EUR/month`",                               \
       SYNTAX(.example = "<10EUR/month", .read = read_price, .is_single = true,                     \
              .values = "free, paid, on-request, interruptible, <9.99EUR, 10..50CHF, <10EUR/month", \
              .advice = "free, paid, on-request, interruptible, or a range in one currency such "   \
-               "as <9.99EUR, 10..50CHF or <10EUR/month (or /hour, /year, /GB-month)"),             \
-      .number = 16)                                                                                \
+               "as <9.99EUR, 10..50CHF or <10EUR/month (or /hour, /year, /GB-month)"))             \
     X(CONFORMS, "conforms", "",                                                                    \
       "the verdict under the federation's rules: `yes`, `no`, "                                    \
       "`no_rule`, `unchecked` or `pending`",                                                       \
       SYNTAX(.example = "yes", .read = read_verdict,                                               \
-             .values = "yes, no, no_rule, unchecked, pending"),                                    \
-      .number = 17)                                                                                \
+             .values = "yes, no, no_rule, unchecked, pending"))                                    \
     X(ATTESTED, "attested", "",                                                                    \
       "a scheme, such as `gaia-x-l2` or `secnumcloud`, that a trusted issuer attests for this "    \
       "offer now",                                                                                 \
       SYNTAX(.example = "gaia-x-l2", .read = read_scheme, .is_strict = true,                       \
              .values = FC_SCHEME_EXAMPLES),                                                        \
-      .number = 26, CODES(SCHEME))                                                                 \
+      CODES(SCHEME))                                                                               \
     X(ATTESTED_STRICT, "attested-strict", "",                                                      \
       "as `attested`, but only without a caveat, such as an edit or a silent issuer",              \
       SYNTAX(.example = "secnumcloud", .read = read_scheme, .is_strict = true,                     \
              .values = FC_SCHEME_EXAMPLES),                                                        \
-      .number = 28, CODES(SCHEME))                                                                 \
+      CODES(SCHEME))                                                                               \
     X(PROVIDER_ATTESTED, "provider-attested", "",                                                  \
       "a scheme that a trusted register lists for the offer's provider as a whole",                \
       SYNTAX(.example = "iso-27001", .read = read_scheme, .is_strict = true,                       \
              .values = FC_SCHEME_EXAMPLES),                                                        \
-      .number = 27, CODES(SCHEME))                                                                 \
+      CODES(SCHEME))                                                                               \
     X(RESTRICTED, "restricted", "",                                                                \
       "`yes` for the restricted offers that you are signed in to read, `no` for "                  \
       "public entries",                                                                            \
-      SYNTAX(.example = "no", .read = read_listed, .values = "yes, no"),                           \
-      .number = 18)
+      SYNTAX(.example = "no", .read = read_listed, .values = "yes, no"))
 
 /* clang-format on */
 
@@ -212,13 +200,6 @@ static inline bool fc_facet_is_attested(enum fc_facet facet)
 {
     return facet >= FC_FACET_ATTESTED && facet <= FC_FACET_PROVIDER_ATTESTED;
 }
-
-/* Returns the facet with this protocol number, or FC_FACETS if there is none. */
-enum fc_facet fc_facet_numbered(uint64_t number);
-
-/* Converts a set of facets, a bit each, to the set of their numbers and back. */
-uint32_t fc_facets_to_numbers(uint32_t facets);
-uint32_t fc_facets_from_numbers(uint32_t numbers);
 
 /* The tables of the filters that are not counted. Each row is X(id, name, alias, description,
  * SYNTAX(...), matcher). The matcher is the function that store/search/run/filters/filters.c calls

@@ -28,8 +28,8 @@ def fedcat_and_pair(*targets):
 
 
 def build_release(commit: str, folder: Path) -> Path:
-    """Puts the optimised program of that commit into the folder."""
+    """Puts the optimised program of that commit into the folder, and beside it PROGRAM-pair."""
     program = folder / f"fedcat-{commit}"
-    subprocess.run([ROOT / "tests/release/build", commit, program, "--optimised"],
+    subprocess.run([ROOT / "tests/release/build", commit, program, "--optimised", "--with-pair"],
                    stdout=sys.stderr, check=True)
     return program

@@ -254,7 +254,7 @@ class Groups(unittest.TestCase):
         self.assertIn("members of the group cannot read", self.harvest("rows"))
 
     def test_whole_source(self):
-        """It is not listed, earlier releases do not know its kind, and only --public opens it."""
+        """It is not listed, and only --public opens it."""
         server = serve(self, lambda _: (200, {"Content-Type": "text/turtle"}, catalogue("whole")))
         add = ["source", "add", server.url + "/catalog.ttl", "--any-address"]
         self.addCleanup(fedcat, "source", "remove", "restricted")

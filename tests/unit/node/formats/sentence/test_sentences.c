@@ -117,13 +117,6 @@ static void filters_beside_the_text_count_like_typed_ones(void **state)
     assert_string_equal(sentence.query, "");
     assert_true(fc_sentence_has(&sentence, FC_PART_NOT_APPLIED));
     fc_sentence_finish(&sentence);
-
-    request.text = fc_span_str("4 vCPU");
-    request.filters = fc_span_str("");
-    request.cannot_convert = true;
-    assert_int_equal(fc_interpret(&request, &sentence), FC_OK);
-    assert_string_equal(sentence.query, "vcpu:>=4 sort:monthly");
-    fc_sentence_finish(&sentence);
 }
 
 static void lookups_are_few_and_their_errors_count(void **state)

@@ -105,34 +105,9 @@ static void quantities_follow_the_table(void **state)
         fc_buf_finish(&texts[i]);
 }
 
-/* Released commands and nodes know the facets by these numbers. */
-static void numbers_never_change(void **state)
-{
-    static const char *const names[] = {"kind",         "country",
-                                        "theme",        "language",
-                                        "label",        "state",
-                                        "provider",     "participant",
-                                        "license",      "open",
-                                        "format",       "access",
-                                        "legislation",  "hvd",
-                                        "place",        "hosting",
-                                        "price",        "conforms",
-                                        "restricted",   "hosting-only",
-                                        "jurisdiction", "jurisdiction-only",
-                                        "certified",    "exit",
-                                        "category",     "lifecycle",
-                                        "attested",     "provider-attested"};
-    (void)state;
-    for (size_t number = 0; number < sizeof names / sizeof names[0]; number++)
-        assert_string_equal(fc_facet_name(fc_facet_numbered(number)), names[number]);
-    for (unsigned facet = 0; facet < FC_FACETS; facet++) /* no two share a number */
-        assert_int_equal(fc_facet_numbered(fc_facets[facet].number), facet);
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(texts_follow_the_table),
-                                       cmocka_unit_test(quantities_follow_the_table),
-                                       cmocka_unit_test(numbers_never_change)};
+                                       cmocka_unit_test(quantities_follow_the_table)};
     return cmocka_run_group_tests(tests, nullptr, nullptr);
 }
