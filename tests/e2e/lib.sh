@@ -25,6 +25,7 @@ finish() {
     fi
     for name in "${!PID[@]}"; do
         kill -TERM "${PID[$name]}" 2>/dev/null || true
+        kill -CONT "${PID[$name]}" 2>/dev/null || true # in case the test has paused it
     done
     wait 2>/dev/null || true
     if [ $status -ne 0 ] && [ $status -ne 77 ]; then

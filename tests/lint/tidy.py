@@ -130,6 +130,7 @@ class Checker:
         arguments = [it for it in shlex.split(command[:command.rindex(" -o ")])
                      if it not in GCC_ONLY_OPTIONS]
         arguments += ["-Xclang", "-analyzer-config", "-Xclang", f"max-nodes={self.nodes_max}"]
+        arguments.append("-O0")  # the analysis takes glibc's inline getline for a leak
         if file in self.headers:  # its inline functions are used by the files that include it
             arguments += ["-Wno-unused-function", "-Wno-unneeded-internal-declaration"]
         inputs = sorted(inputs_of(file))

@@ -133,11 +133,11 @@ struct cursor {
     ssize_t len; /* length of `line`; negative once the series has ended */
 };
 
+/* NOLINTBEGIN(clang-analyzer-unix.Malloc): fc_audit_read frees both cursors' lines */
 static enum fc_err read_next_line(const struct fc_home *home, struct cursor *cursor)
 {
     char path[PATH_MAX];
     for (;;) {
-        /* NOLINTNEXTLINE(clang-analyzer-unix.Malloc): fc_audit_read frees both cursors' lines */
         cursor->len = cursor->file ? getline(&cursor->line, &cursor->capacity, cursor->file) : -1;
         if (cursor->len > 0 || cursor->generation == 0)
             return cursor->file && ferror(cursor->file) ? FC_E_IO : FC_OK;
@@ -183,3 +183,4 @@ enum fc_err fc_audit_read(const struct fc_home *home, void (*visit)(void *ctx, s
     }
     return err;
 }
+/* NOLINTEND(clang-analyzer-unix.Malloc) */

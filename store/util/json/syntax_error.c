@@ -25,8 +25,8 @@ static const char *const expected[FC_JSON_DUPLICATE_NAME + 1] = {
 
 /* The whole message, for the other causes. */
 static const char *const messages[FC_JSON_DUPLICATE_NAME + 1] = {
-    [FC_JSON_CONTROL_CHARACTER] = "a string contains a line break or another control character: "
-                                  "close the string, or write an escape such as \\n or \\t",
+    [FC_JSON_CONTROL_CHARACTER] = ("a string contains a line break or another control character: "
+                                   "close the string, or write an escape such as \\n or \\t"),
     [FC_JSON_INVALID_ESCAPE] = "invalid escape in a string: write a backslash as \\\\",
     [FC_JSON_UNPAIRED_SURROGATE] = "this \\u escape is only half of a surrogate pair",
     [FC_JSON_ESCAPED_NUL] = "this string contains a null character (\\u0000): remove it",

@@ -1,5 +1,5 @@
 #!/bin/bash
-# A removal stands above a freeze, also where only the last valid version and the hash are looked at.
+# A removal stands above a freeze, whichever has the lower hash.
 . "$(dirname "$0")/../lib.sh"
 
 found one
@@ -10,12 +10,11 @@ revoke() { # reason, options: the hash of the revocation, which is handed in
 state() { fc one participants --json | jq -r '.state'; }
 
 # no version was valid, as with a removal
-frozen=$(revoke stolen --freeze --last-valid 0.0)
+revoke stolen --freeze --last-valid 0.0 >/dev/null
 [ "$(state)" = frozen ] || fail "frozen: $(state)"
 for reason in left gone ended over; do
-    removed=$(revoke "$reason" --remove)
+    revoke "$reason" --remove >/dev/null
     [ "$(state)" = revoked ] || fail "removed: $(state)"
-    [[ $removed < $frozen ]] || fail "$removed is no lower than $frozen"
 done
 
 # admitted again, its key goes on

@@ -73,12 +73,15 @@ rm -r series/*
 expect 4 rehearse series
 
 # A backup that is killed is refused by restore, and blocks no other, whether it has the same name or not.
-kill -STOP "${PID[hub]}"
+stop hub
+mv hub/bootstrap.json .
+mkfifo hub/bootstrap.json # the backup waits when it comes to this file
 "$FEDCAT" backup --home hub plain 2>/dev/null &
 PID["backup"]=$!
 eventually 60 test -s plain/incomplete
 kill_hard backup
-kill -CONT "${PID[hub]}"
+mv bootstrap.json hub
+start hub
 cp -a plain series/fedcat-2020-01-05T000000Z
 refused 1 'was not finished' fc fresh restore plain
 refused 6 'another backup is being written' flock plain/incomplete "$FEDCAT" backup --home hub plain

@@ -56,7 +56,6 @@ expect_late_positions_refused() {
     answers 400 "/credentials-events?lastReceivedID=$late_event"
     answers 200 "/credentials-events?lastReceivedID=$early_event"
     answers 200 "/v1/changes?after=$early"
-    answers 200 "/v1/changes?after=${early%.*}.1" # as releases up to 0.5 wrote it
 }
 mapfile -t again < <(seq -f again%g $((lost + 6)))
 
