@@ -4,12 +4,14 @@
 
 #include "node/formats/restricted/exported.h"
 #include "store/util/ascii.h"
+#include "store/util/json/view.h"
 #include "store/util/pack.h"
 #include "store/util/text.h"
 
 /* HEAD_BYTES is how much of an XML file is examined. A JSON error response is assumed to be shorter
  * than ERROR_BYTES. NAME_BYTES is how much of an element's name a message shows. */
 enum { HEAD_BYTES = 64 * 1024, ERROR_BYTES = 8 * 1024, NAME_BYTES = 40 };
+enum { PARSED_BYTES = 64 * 1024 * 1024 }; /* of memory, to look for a syntax error */
 
 /* Returns the text after the first occurrence of `word`, or an empty span if there is none. */
 static struct fc_span text_after(struct fc_span text, const char *word)
@@ -108,11 +110,23 @@ static bool has_keyword(struct fc_span text)
     return false;
 }
 
+/* Whether the first JSON value is malformed. If so, `error` is the parser's. */
+static bool has_syntax_error(struct fc_span text, struct fc_error *error)
+{
+    struct fc_arena arena = {.bytes_max = PARSED_BYTES};
+    const struct fc_json_view *value;
+    size_t used;
+    const enum fc_err err = fc_json_view_read(&arena, text, &used, &value, error);
+    fc_arena_finish(&arena);
+    return err == FC_E_JSON;
+}
+
 /* Sets the explanation and returns true if the text is a JSON object, or an array of objects, that
  * is not JSON-LD. JSON-LD has keywords or IRIs as keys. An empty array passes, because it is a
  * valid page of results. */
-static bool refuse_other_json(struct fc_span text, struct fc_error *error)
+static bool refuse_other_json(struct fc_span file, struct fc_error *error)
 {
+    const struct fc_span text = skip_space(file);
     struct fc_span first = fc_ascii_begins(text, "[") ? skip_space(fc_span_from(text, 1)) : text;
     if (!fc_ascii_begins(first, "{") || !fc_ascii_begins(skip_space(fc_span_from(first, 1)), "\""))
         return false;
@@ -127,6 +141,8 @@ static bool refuse_other_json(struct fc_span text, struct fc_error *error)
     /* The "@" of a keyword may be written as an escape. */
     if (fc_span_contains(text, "\\u0040") || fc_span_contains(text, "ns/dcat#"))
         return false;
+    if (has_syntax_error(file, error))
+        return true;
     fc_rdf_say(error, 0, 0,
                "it is JSON without an @context, and not a supported catalogue format: use the "
                "portal's DCAT export, --map for a price list, or fedcat publish for a single "
@@ -137,7 +153,7 @@ static bool refuse_other_json(struct fc_span text, struct fc_error *error)
 bool fc_not_rdf_detect(struct fc_span text, struct fc_error *error)
 {
     struct fc_error found = {};
-    if (!refuse_other_xml(text, &found) && !refuse_other_json(skip_space(text), &found))
+    if (!refuse_other_xml(text, &found) && !refuse_other_json(text, &found))
         return false;
     *error = found;
     return true;

@@ -56,11 +56,26 @@ static void store_cell(struct csv_reader *reader, uint32_t column)
     fc_table_builder_add_cell(reader->builder, reader->row, column, cell);
 }
 
+/* Skips a line such as "|---|:--|", which underlines the headings of a Markdown table. */
+static bool skip_rule(struct csv_reader *reader)
+{
+    struct fc_span rest = reader->rest;
+    if (reader->separator[0] != '|')
+        return false;
+    const struct fc_span line = fc_csv_take_line(&rest);
+    if (!fc_span_is_made_of(line, "|-: "))
+        return false;
+    reader->rest = rest;
+    return true;
+}
+
 static void read_row(struct csv_reader *reader)
 {
     struct fc_workbook *book = reader->builder->book;
     uint32_t column = 0;
     reader->row++;
+    if (skip_rule(reader))
+        return;
     do {
         read_cell(reader);
         store_cell(reader, column++);
@@ -244,7 +259,8 @@ void fc_table_read_csv(struct fc_workbook_builder *builder, struct fc_span bytes
      */
     if (guess.rival)
         fc_table_builder_fail(builder, "encoding", 0,
-                              "the file is not UTF-8, and its accents fit both %s and %s: save it "
+                              "the file is not UTF-8, and its accents fit several code pages, such "
+                              "as %s and %s: save it "
                               "as \"CSV UTF-8\" or specify --encoding",
                               guess.name, guess.rival);
     fc_spill_text_finish(&converted);

@@ -95,6 +95,11 @@ is 'mostly describes <https://www.w3.org/ns/dcat#Dataset>' https.ttl '<urn:a> a 
 is 'mostly describes <http://rdfs.org/ns/void#Dataset>' void.ttl '<urn:a> a <http://rdfs.org/ns/void#Dataset> .'
 is 'dcat:Catalog is empty' empty.ttl '<urn:a> a <http://www.w3.org/ns/dcat#Catalog> .'
 
+is "broken.json:2.* expected ',' or '}'" broken.json '{"a": 1\n "b": 2}'
+# the rule under the headings of a Markdown table is no row
+printf '# Offers\n\n| ID | Title |\n|---|:--|\n| a | Storage |\n' >offers.md
+fc solo convert offers.md >out 2>err || true
+grep -qF '"Storage"' out && ! grep -qF -e '--' out || fail "$(cat out err)"
 # accents that fit two code pages, unless the headings' language tells which
 is 'windows-1250 and windows-1257: .*--encoding' air.csv 'ID;Title\na;Gaisa kvalit\xe2te\n'
 printf 'ID;Titolo;Descrizione\na;Attivit\xe0;Negozi\n' >shops.csv

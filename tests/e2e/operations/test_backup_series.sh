@@ -77,6 +77,7 @@ stop hub
 mv hub/bootstrap.json .
 mkfifo hub/bootstrap.json # the backup waits when it comes to this file
 "$FEDCAT" backup --home hub plain 2>/dev/null &
+# shellcheck disable=SC2034 # lib.sh reads it
 PID["backup"]=$!
 eventually 60 test -s plain/incomplete
 kill_hard backup
