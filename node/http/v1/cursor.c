@@ -7,6 +7,7 @@
 
 enum { EPOCH_DIGITS = 16, NUMBER_DIGITS = 19 };
 
+/* Smaller numbers are plain indexes. */
 static constexpr uint64_t tagged_base = UINT64_C(1000000000000000000);
 
 enum fc_err fc_arrival_cursor_write(struct fc_replica *replica, uint64_t index,
@@ -43,9 +44,12 @@ enum fc_err fc_arrival_cursor_read(struct fc_replica *replica, struct fc_span te
     uint64_t epoch, number;
     if (!parse(text, &epoch, &number))
         return FC_E_FORMAT;
-    *index = (number - tagged_base) / FC_ARRIVAL_TAG_RANGE;
-    if (epoch != end.epoch || number < tagged_base || *index > end.index)
+    const bool is_tagged = number >= tagged_base;
+    *index = is_tagged ? (number - tagged_base) / FC_ARRIVAL_TAG_RANGE : number;
+    if (epoch != end.epoch || *index > end.index)
         return FC_E_STALE;
+    if (!is_tagged)
+        return FC_OK;
     uint32_t tag;
     const enum fc_err err = fc_arrival_tag_at(replica, *index, &tag);
     return err == FC_OK && tag != number % FC_ARRIVAL_TAG_RANGE ? FC_E_STALE : err;

@@ -6,7 +6,9 @@
  * (store/core/replica/arrival_tags.h).
  *
  * The text is the epoch in 16 hexadecimal digits, a dot, and the decimal number 10^18 + index *
- * 10^6 + tag. The JavaScript follower accepts no other shape, and at most 19 digits. */
+ * 10^6 + tag. The JavaScript follower accepts no other shape, and at most 19 digits.
+ * A plain index is accepted too: the page of changes looks back to positions whose tags it does
+ * not know (node/web/js/change_list.js). */
 #ifndef FC_NODE_HTTP_V1_CURSOR_H
 #define FC_NODE_HTTP_V1_CURSOR_H
 

@@ -62,7 +62,6 @@ equal "$(status "/v1/changes?after=x&cursor=$cursor")" 400
 equal "$(status "/v1/participants?cursor=x")" 400
 for name in after cursor; do
     equal "$(status "/v1/changes?$name=$stale")" 410
-    equal "$(status "/v1/changes?$name=${cursor%.*}.1")" 410 "a plain index"
 done
 equal "$(get "/v1/changes?cursor=now" | jq '.changes | length')" 0 "cursor=now"
 get "/v1/changes?after=now&cursor=x&wait=1" >/dev/null
