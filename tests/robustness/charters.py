@@ -134,9 +134,10 @@ def sign_as_retired_governor(federation, step):
     node = step.pick(federation.usable())
     participant, entry, _ = settled_offer(federation, step, node)
     words = step.pick([("takedown", participant.id, entry), ("rules", "private", "off"),
-                       ("revoke", participant.id, "--remove")][:2 if federation.rivals else 3])
+                       ("revoke", participant.id, "--remove", "--records", records)
+                       ][:2 if federation.rivals else 3])
     name = federation.new_name("backdated{}.fcr")
-    answer = node.run(*words, "--reason", "test", "--records", records, *keys, "-o", name)
+    answer = node.run(*words, "--reason", "test", *keys, "-o", name)
     if answer.outcome == "done":
         federation.backdated = True
         node.run("submit", name)

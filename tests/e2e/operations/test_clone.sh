@@ -17,21 +17,16 @@ lacks_condition shop node_cloned
 stop shop
 cp -a shop clone
 sed -i -E "s|(tcp://127.0.0.1):[0-9]+|\1:*|; /^  listen:/d" clone/fedcat.yaml
+# A node sees only checkpoints that are newer than its own, so the clone signs them more often.
+set_option shop checkpoint_seconds 3600
 start shop
 start clone
-noticed_by=''
-is_noticed() {
-    for noticed_by in shop clone; do
-        if signing_is "$noticed_by" cloned; then return 0; fi
-    done
-    return 1
-}
-eventually 120 is_noticed
-eventually 60 has_condition "$noticed_by" node_cloned
-fc "$noticed_by" status >out
+eventually 120 signing_is shop cloned
+eventually 60 has_condition shop node_cloned
+fc shop status >out
 said "another machine signs with this node's keys"
 
-if [ "$noticed_by" = shop ]; then stop clone; else stop shop; fi
-fc "$noticed_by" clock --confirm >out
+stop clone
+fc shop clock --confirm >out
 said "^signing  *runs"
-reaches "$noticed_by" old
+reaches shop old
