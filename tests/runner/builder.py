@@ -52,12 +52,15 @@ def configure(processes: Processes, build: Build, benchmarks: bool) -> Tests:
     """Configures a build folder, and returns its tests."""
     install([*(["sanitizer"] if build.sanitizer else []),
              *(["bench"] if benchmarks else [])])
+    # Hundreds of programs are linked, and mold takes a twentieth of the usual linker's time.
+    # With --no-fork it has finished when the build goes on to run one of them.
+    linker_flags = "-fuse-ld=mold -Wl,--no-fork"
+    if build.compiler == "gcc":  # Debian 13's mold cannot read GCC's linker scripts for these
+        linker_flags += " -static-libgcc -fno-link-libatomic"
     settings = {
         "CMAKE_C_COMPILER": build.compiler,
         "CMAKE_BUILD_TYPE": "Debug" if build.sanitizer else "Release",
-        # Hundreds of programs are linked, and mold takes a twentieth of the usual linker's time.
-        # With --no-fork it has finished when the build goes on to run one of them.
-        "CMAKE_EXE_LINKER_FLAGS": "-fuse-ld=mold -Wl,--no-fork",
+        "CMAKE_EXE_LINKER_FLAGS": linker_flags,
         **({build.sanitizer: "ON"} if build.sanitizer else {}),
         "FEDCAT_WERROR": "ON" if os.environ.get("CI") else "OFF",
         "FEDCAT_TESTS": "ON",
