@@ -33,9 +33,9 @@ class Tidy(unittest.TestCase):
         (self.root / name).parent.mkdir(exist_ok=True)
         (self.root / name).write_text(text)
 
-    def release(self) -> None:
+    def commit(self) -> None:
         git = "git -c user.name=Test -c user.email=test@example.org"
-        subprocess.run(f"git init && git add . && {git} commit -m release", shell=True, check=True,
+        subprocess.run(f"git init && git add . && {git} commit -m baseline", shell=True, check=True,
                        cwd=self.root, capture_output=True)
 
     def expect(self, finding: str, *options: str) -> None:
@@ -46,22 +46,22 @@ class Tidy(unittest.TestCase):
         self.assertIn(finding, done.stdout)
 
     def test_a_changed_header_brings_the_path_analysis_back(self) -> None:
-        self.release()
-        self.expect("", "--release", "HEAD")
+        self.commit()
+        self.expect("", "--baseline", "HEAD")
         self.write("inner.h", "#define DIVISOR 0\n")
-        self.expect("core.DivideZero", "--release", "HEAD")
+        self.expect("core.DivideZero", "--baseline", "HEAD")
 
-    def test_released_files_are_analysed_only_without_a_release(self) -> None:
+    def test_unchanged_files_are_analysed_only_without_a_baseline(self) -> None:
         self.write("inner.h", "#define DIVISOR 0\n")
-        self.release()
-        self.expect("", "--release", "HEAD")
+        self.commit()
+        self.expect("", "--baseline", "HEAD")
         self.expect("core.DivideZero")
-        self.expect("core.DivideZero", "--release", "missing")
+        self.expect("core.DivideZero", "--baseline", "missing")
 
-    def test_released_files_get_the_other_checks(self) -> None:
+    def test_unchanged_files_get_the_other_checks(self) -> None:
         self.write("inner.h", f"#define DIVISOR 2\n{NESTED}")
-        self.release()
-        self.expect("nested-conditional", "--release", "HEAD")
+        self.commit()
+        self.expect("nested-conditional", "--baseline", "HEAD")
 
     def test_the_cache_keeps_no_failure_and_misses_no_change(self) -> None:
         self.expect("")

@@ -75,15 +75,15 @@ def common_length(path: str, other: str) -> int:
     return min(len(path), len(other))
 
 
-def needing_analysis(files: list[str], release: str | None) -> set[str]:
-    """The files that differ from the release's, and for each header that does, one file that
+def needing_analysis(files: list[str], baseline: str | None) -> set[str]:
+    """The files that differ from the baseline's, and for each header that does, one file that
     includes it. Analysing all of those would let one edit double the linter's time. Without a
-    release, or with other settings, it is all files."""
-    if not release:
+    baseline, or with other settings, it is all files."""
+    if not baseline:
         return set(files)
     listing, diff = (subprocess.run(["git", *arguments], capture_output=True, text=True)
-                     for arguments in (["ls-tree", "-rz", "--name-only", release],
-                                       ["diff", "-z", "--name-only", "--no-renames", release]))
+                     for arguments in (["ls-tree", "-rz", "--name-only", baseline],
+                                       ["diff", "-z", "--name-only", "--no-renames", baseline]))
     same = set(listing.stdout.split("\0")) - set(diff.stdout.split("\0"))
     if diff.returncode != 0:  # as in a shallow clone
         return set(files)
@@ -179,7 +179,7 @@ def main() -> int:
     parser.add_argument("--deep", action="store_true", help="follow more paths")
     parser.add_argument("--generate", action="store_true",
                         help="first build the generated headers that the files include")
-    parser.add_argument("--release", metavar="COMMIT",
+    parser.add_argument("--baseline", metavar="COMMIT",
                         help="path analysis only of what has been edited since this commit")
     parser.add_argument("build", help="the folder that has compile_commands.json")
     parser.add_argument("files", nargs="+")
@@ -189,15 +189,15 @@ def main() -> int:
     files = sources + sorted(checker.headers.difference(*map(inputs_of, sources)))
     if options.generate:
         checker.generate_headers(options.build, files)
-    changed = needing_analysis(files, options.release)
-    released = [file for file in files if file not in changed]
+    changed = needing_analysis(files, options.baseline)
+    unchanged = [file for file in files if file not in changed]
     # Findings are most likely in what has changed, so they need not wait for the rest.
     if not checker.check(sorted(changed), analyse=True):
-        if released:
-            print(f"The {len(released)} files that are as in the release were not checked.")
+        if unchanged:
+            print(f"The {len(unchanged)} files that are as in the baseline were not checked.")
         return 1
     print(f"clang-tidy: path analysis of {len(changed)} of {len(files)} files")
-    return 0 if checker.check(released, analyse=False) else 1
+    return 0 if checker.check(unchanged, analyse=False) else 1
 
 
 if __name__ == "__main__":
