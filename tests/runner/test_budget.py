@@ -101,9 +101,9 @@ class Budget(Project):
             self.add(name, "true",
                      'LABELS "all;packages:browser;target:tool" FIXTURES_REQUIRED old')
         self.add("setup", "true", "LABELS nightly FIXTURES_SETUP old")
-        needs = {"installing browser": 100, "building tool in build-gcc": 100,
-                 "building fedcat in build-gcc": 100, "setup": 100}
-        share = (BUDGET_S - 400) / 2
+        needs = {"installing browser": 50, "building tool in build-gcc": 50,
+                 "building fedcat in build-gcc": 50, "setup": 50}
+        share = (BUDGET_S - sum(needs.values())) / 2
         self.set_costs({**needs, "one": share, "two": share})
         self.assertEqual(self.added(), {"one", "setup", "two"})
         self.assertIn("installing browser", updated({}, self.lines()))
