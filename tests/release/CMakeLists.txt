@@ -43,9 +43,10 @@ foreach(fixture IN LISTS fixtures)
 endforeach()
 
 # The rest need the latest release's program. It is optimised because its instructions are counted,
-# and another linker alone would change them by up to 3 %.
+# and another linker alone would change them by up to 3 %. Its build shares the processors with the
+# whole default suite, so it can take as long as that.
 set(program ${PROJECT_BINARY_DIR}/released/${latest}/fedcat)
-fc_add_test(release_${latest}_build LABELS all history
+fc_add_test(release_${latest}_build LABELS all history TIMEOUT 3600
             COMMAND ${here}/build ${latest} ${program} --optimised --with-simulator
             ENVIRONMENT "LDFLAGS=${CMAKE_EXE_LINKER_FLAGS}")
 set_tests_properties(release_${latest}_build PROPERTIES FIXTURES_SETUP ${latest})
