@@ -15,8 +15,8 @@ from registry import ADDRESSES, PLAIN, Build, Step, Test, Tests, steps_of, with_
 
 # All in seconds of processor time, as the table gives them.
 FIXED_TESTS_MAX_S = 1400  # beyond this, the fixed part loses its slowest tests under sanitizers
-BUDGET_S = 450  # for the tests beyond the fixed part, with their installs and builds
-ROTATION_MIN_S = 200  # of the budget, which the tests near the change cannot take
+BUDGET_S = 240  # for the tests beyond the fixed part, with their installs and builds
+ROTATION_MIN_S = 100  # of the budget, which the tests near the change cannot take
 UNMEASURED_STEP = Cost(60, 60)
 UNMEASURED_TEST = Cost(1, 1)
 # A test that mostly waits costs little, but the run must not end by waiting for it alone.
