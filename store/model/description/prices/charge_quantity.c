@@ -41,7 +41,9 @@ struct fc_desc_quantity fc_desc_read_quantity(struct fc_describer *describer,
             quantity.object = nullptr;
     }
     /* Of two values of one property, either could be meant. */
-    if (objects.count > 1 && objects.items[1].name == objects.items[0].name)
+    if (objects.count > 1 && objects.items[1].name == objects.items[0].name) {
         quantity.is_unclear = true;
+        quantity.object = &objects.items[0];
+    }
     return quantity;
 }

@@ -6,7 +6,7 @@
 
 /* A literal, or a node such as {"minValue": 12, "unitCode": "MON"}. Any text may be NULL. */
 struct fc_desc_quantity {
-    struct fc_desc_object *object; /* NULL if the property is absent */
+    struct fc_desc_object *object; /* NULL if the property is absent; never if it is unclear */
     const char *value, *min, *max, *unit;
     bool is_unclear; /* it has other members or none of these, or there are several */
 };
