@@ -79,7 +79,7 @@ FEEDS = {"Atom": atom_entries, "JSON Feed": feed_items}
 
 
 def warnings_of(name):
-    return [OFFERS[name].warning] if OFFERS[name].warning else []
+    return OFFERS[name].warnings()
 
 
 def provider_of(name):
@@ -135,6 +135,7 @@ def hits():
     for name, result in printed_hits(QUERY):
         check_wording("search", name, result)
         states = result.splitlines()[2].replace("not available", "unavailable")
+        states = states.replace(BADGES["service_missing"].lower(), "service_missing")
         same(f"search, {name}: warnings", [it for it in BADGES if it in states], warnings_of(name))
     for name in OFFERS:  # one at a time, because the page folds the sizes of a service into one hit
         check_markup("search page", name, dict(cards(f"{QUERY} name:{name}")).get(name, ""))

@@ -29,6 +29,11 @@ class Offer(NamedTuple):
     def is_on_sale(self):
         return self.warning in ("", "deprecated")
 
+    def warnings(self):
+        if self.service and self.warning == "unavailable":
+            return [self.warning, "service_missing"]
+        return [self.warning] if self.warning else []
+
 
 # The offers that are not on sale are the cheapest, so no order puts them last by chance.
 OFFERS = {
@@ -57,7 +62,7 @@ STRANGERS = [f"Depot Depot {number}" for number in range(3)]
 
 # How the page words each warning.
 BADGES = {"deprecated": "Deprecated", "ended": "Ended", "revoked": "Revoked", "expired": "Expired",
-          "unavailable": "Not available"}
+          "unavailable": "Not available", "service_missing": "Its service is not in the catalogue"}
 
 
 def wording(offer):
@@ -120,7 +125,8 @@ def write(folder):
     write_sheet(folder / "yard-withdrawn.csv", register("withdrawn"))
     write_sheet(folder / "yard-strangers.csv", register("withdrawn", STRANGERS))
     (folder / "standing.json").write_text(json.dumps({"badges": BADGES, "offers": {
-        name: {**it._asdict(), "is_on_sale": it.is_on_sale(), "wording": wording(it)}
+        name: {**it._asdict(), "is_on_sale": it.is_on_sale(), "wording": wording(it),
+               "warnings": it.warnings()}
         for name, it in OFFERS.items()}}))
 
 

@@ -90,13 +90,14 @@ const badgesIn = (markup) => [...markup.matchAll(/class="badge[^>]*>([^<]*)/g)].
 
 /* `labels` are the badges or the cells that may word a warning. */
 function checkStanding(where, name, shown, labels) {
-  const { wording, warning } = standing.offers[name];
+  const { wording, warnings: wanted } = standing.offers[name];
   const text = shown.replace(/[\s|:()]+/g, " ");
   for (const [pattern, isWanted] of Object.entries(wording))
     if (new RegExp(pattern).test(text) !== isWanted)
       wrong.push(`${where}, ${name}: ${isWanted ? "lacks" : "has"} "${pattern}"${isWanted ? "" : ` in: ${text.match(`.{0,40}(${pattern})`)[0]}`}`);
-  const warnings = Object.keys(standing.badges).filter((it) => labels.includes(standing.badges[it]));
-  same(`${where}, ${name}: warnings`, warnings, warning ? [warning] : []);
+  const words = labels.flatMap((it) => it?.split(", ") ?? []); /* a cell may have several */
+  const warnings = Object.keys(standing.badges).filter((it) => words.includes(standing.badges[it]));
+  same(`${where}, ${name}: warnings`, warnings, wanted);
 }
 
 /* One search for each offer, because the page would fold the sizes of a service into one hit. */

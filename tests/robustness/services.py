@@ -11,7 +11,7 @@ from cloud import held
 from federation import Participant, key_hash
 from machines import Violation
 
-WARNINGS = {"deprecated", "ended", "revoked", "unavailable"}
+WARNINGS = {"deprecated", "ended", "revoked", "unavailable", "service_missing"}
 INHERITED = "hosting-only:EU jurisdiction-only:EU certified:iso-27001"
 
 
@@ -40,12 +40,11 @@ def sizes_found(node, filters=""):
 
 
 def expected_of_sizes(federation, node, service):
-    """If the service is lost or has not arrived, only "inherits" is certain."""
     participant = service.participant
-    if (participant.name, service.key) in federation.model.blocked:
-        return {"inherits": False, "warnings": {"unavailable"}, "lifecycle": ["unavailable"]}
-    if not held(node, participant, service.key):
-        return {"inherits": False}
+    if (participant.name, service.key) in federation.model.blocked or not held(
+            node, participant, service.key):
+        return {"inherits": False, "warnings": {"unavailable", "service_missing"},
+                "lifecycle": ["unavailable"]}
     meta = node.get(f"/v1/participants/{participant.id}/entries/{key_hash(service.key)}/meta")
     status = meta and meta["status"]
     return {"inherits": True, "warnings": {status} - {"active"},

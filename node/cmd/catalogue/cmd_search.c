@@ -283,6 +283,7 @@ static void print_warnings(const struct shown *shown)
         [FC_WARNING_IMPOSED_KEYS] = "keys set by the governors",
         [FC_WARNING_IMPOSED_KEYS_EARLIER] = "keys once set by the governors",
         [FC_WARNING_LIFTED] = "block lifted",
+        [FC_WARNING_SERVICE_MISSING] = "its service is not in the catalogue",
     };
     for (unsigned i = 0; i < FC_WARNINGS; i++) {
         /* A status may also come from the document, or from the service of a size. */

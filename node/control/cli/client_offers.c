@@ -37,10 +37,11 @@ enum fc_err fc_client_extras(struct fc_client *client, const struct fc_hash *par
     const enum fc_err err = fc_client_call(client, FC_VERB_EXTRAS, &arguments, &in);
     if (err != FC_OK)
         return err;
-    fc_unpack_array(&in, 3, 3);
+    fc_unpack_array(&in, 4, 4);
     fc_buf_put(&out->supplement, fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX));
     fc_buf_put(&out->attestations, fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX));
     fc_buf_put(&out->provenance, fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX));
+    out->is_assembled = fc_unpack_uint(&in, 1) == 1;
     if (out->supplement.failed || out->attestations.failed || out->provenance.failed)
         return FC_E_NOMEM;
     return fc_unpack_end(&in);

@@ -160,7 +160,10 @@ static void print_statuses(const struct fc_files *files, FILE *out)
     const enum fc_service_status service = files->about->service_status;
     if (files->status != FC_STATUS_ACTIVE && fc_status_name(files->status))
         (void)fprintf(out, "%-14s%s\n", "status", fc_status_name(files->status));
-    if (service != FC_SERVICE_ACTIVE)
+    if (fc_service_is_absent(service))
+        (void)fprintf(out, "%-14s%s: its service is not in the catalogue\n", "its_service",
+                      fc_service_status_warning(service));
+    else if (service != FC_SERVICE_ACTIVE)
         (void)fprintf(out, "%-14s%s\n", "its_service", fc_service_status_warning(service));
 }
 

@@ -68,9 +68,17 @@ static uint32_t warnings_of_document(const char *lifecycle, const char *valid_fr
            bit_if(validity == FC_VALIDITY_NOT_YET, FC_WARNING_NOT_YET_VALID);
 }
 
+/* `name` is from fc_service_status_warning. A document may call itself unavailable too, so a second
+ * warning says that the service is the reason. */
+static uint32_t warnings_of_service(const char *name)
+{
+    const uint32_t warning = bit_named(name);
+    return warning | bit_if(warning == 1U << FC_WARNING_UNAVAILABLE, FC_WARNING_SERVICE_MISSING);
+}
+
 uint32_t fc_warnings_of_description(const struct fc_description *about, uint64_t now_ms)
 {
-    return bit_named(fc_service_status_warning(about->service_status)) |
+    return warnings_of_service(fc_service_status_warning(about->service_status)) |
            warnings_of_document(about->lifecycle ? about->lifecycle->code : nullptr,
                                 about->valid_from, about->valid_until, now_ms);
 }
@@ -80,7 +88,7 @@ uint32_t fc_warnings_of_hit(struct fc_replica *replica, const struct fc_query_hi
 {
     return fc_warnings_of_entry(replica, &hit->participant, &hit->key_hash, hit->status,
                                 hit->content, false) |
-           bit_named(fc_card_first(hit->card, FC_CARD_SERVICE_WARNING)) |
+           warnings_of_service(fc_card_first(hit->card, FC_CARD_SERVICE_WARNING)) |
            warnings_of_document(fc_card_first(hit->card, FC_CARD_LIFECYCLE),
                                 fc_card_first(hit->card, FC_CARD_VALID_FROM),
                                 fc_card_first(hit->card, FC_CARD_VALID_UNTIL), now_ms);

@@ -34,7 +34,8 @@
     X(IMPOSED_KEYS, "imposed_keys", true, "flag.imposed_keys")                                     \
     X(IMPOSED_KEYS_EARLIER, "imposed_keys_earlier", false, "flag.imposed_keys_earlier")            \
     X(UNAVAILABLE, "unavailable", false, nullptr)                                                  \
-    X(LIFTED, "lifted", false, "withheld.lifted_text")
+    X(LIFTED, "lifted", false, "withheld.lifted_text")                                             \
+    X(SERVICE_MISSING, "service_missing", false, nullptr)
 
 enum fc_warning {
 #define FC_WARNING_ID(id, ...) FC_WARNING_##id,
@@ -42,7 +43,7 @@ enum fc_warning {
 #undef FC_WARNING_ID
 };
 
-enum { FC_WARNINGS = FC_WARNING_LIFTED + 1 };
+enum { FC_WARNINGS = FC_WARNING_SERVICE_MISSING + 1 };
 
 struct fc_warning_definition {
     const char *name;

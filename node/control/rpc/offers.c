@@ -46,10 +46,11 @@ enum fc_err fc_service_extras(struct fc_call *call)
     if (err == FC_OK &&
         fc_replica_content(call->replica, &participant, &key_hash, &content) == FC_OK)
         err = fc_offer_provenance_get(call->replica, &participant, fc_buf_span(&content), &extras);
-    fc_pack_array(&call->body, 3);
+    fc_pack_array(&call->body, 4);
     fc_pack_bin(&call->body, fc_buf_span(&extras.supplement));
     fc_pack_bin(&call->body, fc_buf_span(&extras.attestations));
     fc_pack_bin(&call->body, fc_buf_span(&extras.provenance));
+    fc_pack_uint(&call->body, extras.is_assembled);
     fc_buf_finish(&content);
     fc_offer_extras_finish(&extras);
     return err;

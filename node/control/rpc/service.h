@@ -122,7 +122,7 @@ enum {
     X(LINKED_DIGEST, linked_digest, 99, false)  /* [participant, H(key)] -> [digest or zero] */    \
     X(PENDING_OFFERS, pending_offers, 73, false) /* [] -> [about how many wait for a batch] */     \
     X(EXTRAS, extras, 74, false)                /* [participant, H(key)] -> [supplement,           \
-                                                   attestations, provenance] */                    \
+                                                   attestations, provenance, is assembled] */      \
     X(LABELS, labels, 75, false)                /* [participant, source, position] -> [[[key or    \
                                                    "", attestations]...], more, source, position] */ \
     X(LABEL_ALERTS, label_alerts, 76, false)    /* [participants (none: the local ones),           \

@@ -4,6 +4,7 @@
 #include "node/formats/dcat_import/split.h"
 #include "node/formats/sheet/sheet.h"
 #include "store/core/record/part.h"
+#include "store/model/description/list_entry.h"
 #include "store/model/document/text.h"
 #include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/graph/names.h"
@@ -17,7 +18,7 @@
  * effect. */
 #define CONTEXT_START "{\"@context\":{"
 #define SHEET_START   CONTEXT_START "\"sheet\":\"urn:fedcat:sheet:\","
-#define LISTED_START  SHEET_START "\"listed\":\"urn:fedcat:list:\","
+#define LISTED_START  FC_LIST_MAPPED_START
 #define EDITED_START  CONTEXT_START "\"@version\":1.1,"
 
 bool fc_sheet_created_document(struct fc_span document)

@@ -149,7 +149,9 @@ static const struct fc_mcp_field entry_fields[] = {
      .description = "Whose word all of a copy's facts are. Tell the user.", .source = "description",
      .word = fc_mcp_remark_copier},
     {"disk_note", FC_MCP_TEXT, .source = "description", .word = fc_mcp_remark_disk},
-    {"warnings", FC_MCP_NAMES, .description = "Reasons for caution, such as expired."},
+    {"warnings", FC_MCP_NAMES,
+     .description = "Reasons for caution, such as expired. service_missing: its service is not in "
+                    "the catalogue."},
     {"signature", FC_MCP_OBJECT,
      .description = "The check of a credential's own signature. Every entry is also signed by its "
                     "participant: see get_proof."},

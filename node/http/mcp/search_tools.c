@@ -147,7 +147,9 @@ static const struct fc_mcp_field hit_fields[] = {
                     "user what it assumes and excludes."},
     {"attestations", FC_MCP_OBJECT_LIST, .items = attestation_fields},
     {"status", FC_MCP_ID, .description = "active, deprecated, ended or revoked."},
-    {"warnings", FC_MCP_NAMES, .description = "Reasons for caution, such as expired."},
+    {"warnings", FC_MCP_NAMES,
+     .description = "Reasons for caution, such as expired. service_missing: its service is not in "
+                    "the catalogue."},
     {.name = "valid_until", .type = FC_MCP_ID},
     {"credential_status", FC_MCP_ID, .description = "What its issuer's status list says."},
     {"contested", FC_MCP_FLAG, .description = "The participant's feed is frozen or in dispute."},

@@ -6,7 +6,7 @@ const tones = {
   active: "good", ok: "good", deprecated: "warn", ended: "warn", revoked: "bad", contested: "bad", frozen: "warn",
   hidden: "warn", expired: "warn", silent: "warn", unsettled: "warn", missing: "warn", refused: "bad", "not yet valid": "warn", suspended: "bad",
   retired: "warn", withdrawn: "warn", obsolete: "warn", discontinued: "warn", not_yet_valid: "warn", invalid_signature: "bad", credential_revoked: "bad",
-  imposed_keys: "bad", imposed_keys_earlier: "warn", unavailable: "warn", lifted: "warn",
+  imposed_keys: "bad", imposed_keys_earlier: "warn", unavailable: "warn", lifted: "warn", service_missing: "warn",
 };
 
 /* "frozen, contested" as badges; what all is well with says nothing unless `all`. */

@@ -30,6 +30,9 @@ struct search {
     bool is_service;             /* of a size, which inherits from it */
     struct fc_offer_job lookups; /* only collects the watched names */
     struct fc_arena scratch;
+    /* A service that the IRI names, for when none can be inherited from: it is a size itself, has
+     * sections, or shares its subject with another. Its sizes must not call it missing. */
+    struct target fallback;
 };
 
 enum fc_service_status fc_assembly_status_of(const struct fc_entry *entry)
@@ -76,6 +79,20 @@ struct candidate {
     bool is_last_resort;
 };
 
+/* Packs what a size inherits from `node`, which may be NULL. Returns FC_E_MISSING if the document
+ * has no such service. */
+static enum fc_err pack_service(const struct search *search, const char *key,
+                                const struct fc_document *document, const struct fc_stmt_node *node,
+                                struct fc_buf *packed, struct fc_linked_entry *entry)
+{
+    enum fc_err err = FC_E_MISSING;
+    if (node == document->about.node || strcmp(key, search->iri) == 0)
+        err = fc_inheritance_pack(document, packed);
+    entry->gives_only_status =
+        err == FC_E_MISSING && node && strcmp(document->kind, "service") == 0;
+    return entry->gives_only_status ? FC_OK : err;
+}
+
 /* Parses an entry, and packs its statements about the IRI into `out`. Returns FC_E_MISSING if it
  * cannot be parsed or has no such statements. */
 static enum fc_err extract_statements(struct search *search, const struct fc_stored_entry *stored,
@@ -89,12 +106,10 @@ static enum fc_err extract_statements(struct search *search, const struct fc_sto
         return err == FC_E_NOMEM ? err : FC_E_MISSING;
 
     const struct fc_stmt_node *node = find_node_for_iri(&document, search->iri, stored->key);
-    if (!search->is_service)
-        err = node ? fc_graft_pack(&document.statements, node, nullptr, &packed) : FC_E_MISSING;
-    else if (node == document.about.node || strcmp(stored->key, search->iri) == 0)
-        err = fc_inheritance_pack(&document, &packed);
+    if (search->is_service)
+        err = pack_service(search, stored->key, &document, node, &packed, &out->target.entry);
     else
-        err = FC_E_MISSING;
+        err = node ? fc_graft_pack(&document.statements, node, nullptr, &packed) : FC_E_MISSING;
     if (err == FC_OK) {
         struct fc_linked_entry *entry = &out->target.entry;
         entry->statements = copy_to_arena(search->run, fc_buf_span(&packed), &err);
@@ -107,6 +122,20 @@ static enum fc_err extract_statements(struct search *search, const struct fc_sto
     fc_buf_finish(&packed);
     fc_document_finish(&document);
     return err;
+}
+
+/* Of several services, every replica keeps the same: the one with the best status, and then with
+ * the lowest key. */
+static void keep_as_fallback(struct search *search, const struct target *target)
+{
+    struct fc_linked_entry *kept = &search->fallback.entry;
+    const bool is_better =
+        target->entry.status < kept->status ||
+        (target->entry.status == kept->status && fc_span_cmp(target->entry.key, kept->key) < 0);
+    if (search->fallback.layer && !is_better)
+        return;
+    search->fallback = *target;
+    fc_linked_entry_keep_only_status(kept);
 }
 
 /* Reads document `doc` as a possible target of the link, and watches it for changes. Returns
@@ -143,7 +172,9 @@ static enum fc_err read_candidate(struct search *search, struct fc_offer_layer *
     entry->status = status;
     out->is_last_resort |= status != FC_SERVICE_ACTIVE;
     entry->is_restricted = layer->replica->derived; /* only a private view is `derived` */
-    return err;
+    if (err == FC_OK && search->is_service)
+        keep_as_fallback(search, &out->target);
+    return err == FC_OK && entry->gives_only_status ? FC_E_MISSING : err;
 }
 
 static enum fc_err find_by_key(struct search *search, struct fc_span key, struct target *out)
@@ -227,6 +258,8 @@ static enum fc_err search_feed(struct fc_offer_run *run, const struct fc_hash *p
         err = find_by_key(&search, fc_span(iri, before_fragment), out);
     if (err == FC_E_MISSING)
         err = find_by_subject(&search, out);
+    if (!out->layer)
+        *out = search.fallback;
 
     /* A private view learns of changes to public entries only per feed (facts.h). */
     if (run->layer_count > 1)
@@ -291,8 +324,10 @@ enum fc_err fc_assembly_describe(struct fc_offer_run *run, struct fc_offer_job *
                                  const struct fc_stored_entry *stored, struct fc_document *out)
 {
     struct assembler assembler = {run, job, stored, FC_OK};
-    const struct fc_document_extras extras = {
-        .find = find_linked, .ctx = &assembler, .supplement_out = &job->supplement};
+    const struct fc_document_extras extras = {.is_assembled = true,
+                                              .find = find_linked,
+                                              .ctx = &assembler,
+                                              .supplement_out = &job->supplement};
     const enum fc_err err = fc_document_index_cached(run->description_cache, stored->content,
                                                      &extras, out, nullptr, nullptr);
     if (err != FC_OK) {
@@ -331,7 +366,7 @@ enum fc_err fc_assembly_read_service(struct fc_offer_run *run, const struct fc_h
 {
     struct target *target = nullptr;
     const enum fc_err err = resolve_link(run, nullptr, participant, iri, true, &target);
-    if (err != FC_OK || !target->layer)
+    if (err != FC_OK || !target->layer || target->entry.gives_only_status)
         return err == FC_OK ? FC_E_MISSING : err;
     return fc_layer_read(target->layer, target->doc, SIZE_MAX, arena, out);
 }

@@ -45,7 +45,8 @@ enum fc_err fc_linked_digest(struct fc_offer_run *run, const struct fc_hash *par
     struct fc_buf list = {}, lines = {};
     struct fc_linked_entry linked;
     while (fc_supplement_next(&supplement, &linked))
-        fc_buf_append(&list, &linked, sizeof linked);
+        if (!linked.gives_only_status)
+            fc_buf_append(&list, &linked, sizeof linked);
     struct fc_linked_entry *entries = (struct fc_linked_entry *)(void *)list.data;
     const size_t count =
         fc_sort_unique(entries, list.len / sizeof linked, sizeof linked, compare_keys);

@@ -50,16 +50,13 @@ static bool refresh_link(const struct fc_entry *entry, struct fc_linked_entry *l
     linked->status = fc_assembly_status_of(entry);
     if (linked->status != FC_SERVICE_ACTIVE && !linked->is_service)
         return false;
-    if (linked->status == FC_SERVICE_TAKEN_DOWN) {
-        linked->statements = linked->name = linked->issuer = (struct fc_span){};
-        return true;
-    }
     return entry->state == FC_CONTENT_PRESENT &&
            fc_hash_eq(&entry->commitment, &linked->commitment);
 }
 
-/* Copies the linked entries of a supplement that may still be shown. Sets `*complete` if none was
- * left out. */
+/* Copies the linked entries of a supplement that may still be shown. Sets `*complete` if no
+ * statements were left out. A service that was edited or taken down stays with only its status, so
+ * that an edit does not make it look missing. */
 static enum fc_err copy_current_links(struct fc_replica *replica, const struct fc_hash *participant,
                                       struct fc_span rest, struct fc_buf *out, bool *complete)
 {
@@ -73,10 +70,12 @@ static enum fc_err copy_current_links(struct fc_replica *replica, const struct f
         struct fc_entry entry;
         err = find_listed(linked.is_restricted ? replica : public, participant, linked.key, &entry);
         const bool is_shown = err == FC_OK && refresh_link(&entry, &linked);
-        if (is_shown)
-            fc_supplement_append(out, &linked);
-        if (!is_shown || linked.status == FC_SERVICE_TAKEN_DOWN)
+        if (!is_shown && !linked.gives_only_status)
             *complete = false;
+        if (!is_shown)
+            fc_linked_entry_keep_only_status(&linked);
+        if (is_shown || (err == FC_OK && linked.is_service))
+            fc_supplement_append(out, &linked);
         if (err == FC_E_MISSING)
             err = FC_OK;
     }
@@ -143,6 +142,16 @@ static enum fc_err copy_attestations(struct fc_replica *replica, struct fc_span 
     return fc_buf_check(out);
 }
 
+/* Every job stores a watch list, even if it finds nothing. */
+static enum fc_err has_had_job(struct fc_txn *txn, uint32_t doc, bool *out)
+{
+    const struct fc_page_table table = fc_offer_watched_table();
+    struct fc_span watched;
+    const enum fc_err err = fc_page_get(txn, &table, doc, &watched);
+    *out = watched.len > 0;
+    return err;
+}
+
 enum fc_err fc_offer_extras_of_doc(struct fc_replica *replica, struct fc_txn *txn, uint32_t doc,
                                    uint32_t generation, const struct fc_hash *key_hash,
                                    struct fc_offer_extras *out)
@@ -152,6 +161,9 @@ enum fc_err fc_offer_extras_of_doc(struct fc_replica *replica, struct fc_txn *tx
     fc_buf_clear(&out->attestations);
     enum fc_err err =
         get_supplement(replica, txn, generation, key_hash, &out->supplement, &complete);
+    out->is_assembled = out->supplement.len > 0;
+    if (err == FC_OK && !out->is_assembled)
+        err = has_had_job(txn, doc, &out->is_assembled);
     if (err == FC_OK)
         err = fc_offer_row_get(txn, fc_offer_key_numbered(FC_OFFER_ROW_ATTESTATIONS, doc), &stored);
     if (err != FC_OK || stored.len == 0)
@@ -167,6 +179,7 @@ enum fc_err fc_offer_extras_get(struct fc_replica *replica, const struct fc_hash
     struct fc_kv_prefix_view side;
     fc_buf_clear(&out->supplement);
     fc_buf_clear(&out->attestations);
+    out->is_assembled = false;
 
     enum fc_err err = FC_E_MISSING;
     if (is_ready(replica))

@@ -19,6 +19,7 @@
 struct fc_offer_extras { /* all zero is empty */
     struct fc_buf supplement, attestations;
     struct fc_buf provenance; /* only fc_offer_provenance_get sets it */
+    bool is_assembled;        /* as in struct fc_document_extras */
 };
 
 /* Replaces the contents of `out`, which the caller finishes. The result is empty if there is no
@@ -46,7 +47,8 @@ static inline struct fc_document_extras fc_offer_extras_view(const struct fc_off
 {
     return (struct fc_document_extras){.supplement = fc_buf_span(&extras->supplement),
                                        .attestations = fc_buf_span(&extras->attestations),
-                                       .provenance = fc_buf_span(&extras->provenance)};
+                                       .provenance = fc_buf_span(&extras->provenance),
+                                       .is_assembled = extras->is_assembled};
 }
 
 /* Appends to `out` the packed attestations that registers make about a participant itself. */

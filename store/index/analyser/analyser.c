@@ -595,7 +595,9 @@ enum fc_err fc_analyse(struct fc_analyser *analyser, uint32_t generation,
                        const struct fc_entry *entry, struct fc_span plain,
                        struct fc_span supplement)
 {
-    const struct fc_document_extras extras = {.supplement = supplement};
+    /* A size counts as lacking its service until a job finds one. A job that finds nothing then need
+     * not index the size again. */
+    const struct fc_document_extras extras = {.supplement = supplement, .is_assembled = true};
     struct fc_document document;
     struct fc_terms head = {
         .generation = generation, .version = entry->version, .status = entry->status};

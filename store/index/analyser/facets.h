@@ -138,7 +138,7 @@ struct fc_facet_definition {
       CODES(CATEGORY), FROM(categories), .nested = true, .closed = true)                           \
     X(LIFECYCLE, "lifecycle", "",                                                                  \
       "`current` if the offer can be bought today; else what its document says, such as "          \
-      "`retired`, or `unavailable` if it or its service has ended",                                \
+      "`retired`, or `unavailable` if it or its service has ended, or its service is missing",     \
       SYNTAX(.example = "current", .read = read_listed,                                            \
              .values = "current, retired, withdrawn, obsolete, deprecated, discontinued, "         \
                "unavailable, unknown"))                                                            \

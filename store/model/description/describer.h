@@ -94,6 +94,7 @@ struct fc_desc_list {
 /* The state while one document is being described. */
 struct fc_describer {
     bool omits_warnings; /* nobody will read them */
+    bool is_mapped;      /* a price list's mapping made the document (list_entry.h) */
     struct fc_arena *arena;
     struct fc_desc_cache *cache; /* may be NULL */
     const struct fc_statements *statements;
@@ -366,6 +367,8 @@ void fc_describe_kind(struct fc_describer *describer);
 
 /* Chooses the main subject and its issuer. */
 void fc_describe_subject(struct fc_describer *describer);
+/* Returns the key of the list entry that the subject is derived from, or NULL. */
+const char *fc_desc_list_key(struct fc_describer *describer);
 void fc_describe_links(struct fc_describer *describer); /* before all that follows */
 void fc_describe_agents(struct fc_describer *describer);
 void fc_describe_distributions(struct fc_describer *describer);

@@ -9,6 +9,11 @@
 #define FC_LIST_KEY_PREFIX "urn:fedcat:list:"
 #define FC_LIST_MEDIA_TYPE "application/vnd.fedcat.list+json"
 
+/* The first bytes of a document that a mapping made from a price list. The items of an OfferCatalog
+ * or of TMF620 are copied as their provider wrote them, and so begin differently. */
+#define FC_LIST_MAPPED_START                                                                       \
+    "{\"@context\":{\"sheet\":\"urn:fedcat:sheet:\",\"listed\":\"urn:fedcat:list:\","
+
 enum {
     FC_LIST_KEY_BYTES = sizeof FC_LIST_KEY_PREFIX + 32,
     FC_LIST_MAX_AGE_DAYS = 7, /* the default */

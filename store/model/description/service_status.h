@@ -11,6 +11,7 @@ enum fc_service_status {
     FC_SERVICE_ENDED,
     FC_SERVICE_REVOKED,
     FC_SERVICE_TAKEN_DOWN,
+    FC_SERVICE_MISSING, /* deleted, restricted, mistyped, or not here yet */
     FC_SERVICE_STATUSES
 };
 
@@ -20,14 +21,19 @@ static inline bool fc_service_is_gone(enum fc_service_status status)
     return status != FC_SERVICE_ACTIVE && status != FC_SERVICE_DEPRECATED;
 }
 
+/* Whether readers are told that the service is not in the catalogue. They are not told why. */
+static inline bool fc_service_is_absent(enum fc_service_status status)
+{
+    return status == FC_SERVICE_TAKEN_DOWN || status == FC_SERVICE_MISSING;
+}
+
 /* Returns the name of the warning that its sizes get, or NULL. A size is not itself taken down. */
 static inline const char *fc_service_status_warning(enum fc_service_status status)
 {
     static const char *const names[FC_SERVICE_STATUSES] = {[FC_SERVICE_DEPRECATED] = "deprecated",
                                                            [FC_SERVICE_ENDED] = "ended",
-                                                           [FC_SERVICE_REVOKED] = "revoked",
-                                                           [FC_SERVICE_TAKEN_DOWN] = "unavailable"};
-    return names[status];
+                                                           [FC_SERVICE_REVOKED] = "revoked"};
+    return fc_service_is_absent(status) ? "unavailable" : names[status];
 }
 
 #endif

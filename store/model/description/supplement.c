@@ -2,7 +2,7 @@
 
 #include "store/util/pack.h"
 
-enum { FIELDS = 10 };
+enum { FIELDS = 11 };
 
 static void pack_bytes(struct fc_buf *out, struct fc_span bytes)
 {
@@ -22,6 +22,7 @@ void fc_supplement_append(struct fc_buf *supplement, const struct fc_linked_entr
     fc_pack_uint(supplement, entry->is_service);
     pack_bytes(supplement, entry->name);
     fc_pack_uint(supplement, entry->status);
+    fc_pack_uint(supplement, entry->gives_only_status);
 }
 
 bool fc_supplement_next(struct fc_span *rest, struct fc_linked_entry *out)
@@ -41,6 +42,7 @@ bool fc_supplement_next(struct fc_span *rest, struct fc_linked_entry *out)
     out->is_service = fc_unpack_uint(&in, 1) == 1;
     out->name = fc_unpack_bin(&in, rest->len);
     out->status = (enum fc_service_status)fc_unpack_uint(&in, FC_SERVICE_STATUSES - 1);
+    out->gives_only_status = fc_unpack_uint(&in, 1) == 1;
     if (in.err == FC_OK)
         *rest = fc_span_from(*rest, in.pos);
     return in.err == FC_OK;

@@ -23,13 +23,20 @@ struct fc_linked_entry {
     bool is_restricted;            /* the linked entry is encrypted for a group */
     bool is_secondary;             /* only the second round of links.c reaches it */
     bool is_service;               /* the offer is one of its sizes; it is secondary too */
+    bool gives_only_status;        /* a service that exists, but cannot be inherited from */
     struct fc_span issuer;         /* of its credential; may be empty */
     struct fc_span name;           /* of a service; may be empty */
     enum fc_service_status status; /* of a service. Any other linked entry is active */
     /* Packed as in store/model/document/graft.h. Empty if a limit left them out, or the service is
-     * taken down. */
+     * taken down or gives only its status. */
     struct fc_span statements;
 };
+
+static inline void fc_linked_entry_keep_only_status(struct fc_linked_entry *service)
+{
+    service->statements = service->name = service->issuer = (struct fc_span){};
+    service->gives_only_status = true;
+}
 
 void fc_supplement_append(struct fc_buf *supplement, const struct fc_linked_entry *entry);
 
@@ -43,6 +50,9 @@ struct fc_document_extras {
     struct fc_span supplement;
     struct fc_span attestations; /* as written by fc_attestation_pack */
     struct fc_span provenance;   /* as written by fc_provenance_pack */
+    /* The links have been looked up in the entry's feed, so a service that the supplement lacks is
+     * missing. It is false for a draft, and while the lookup is pending. */
+    bool is_assembled;
     /* Set the next three members to build a supplement instead of reading one. `find` looks up a
      * link and returns whether there is such an entry. With `is_service`, it gives what a size
      * inherits from it. */

@@ -144,12 +144,15 @@ enum fc_err fc_run_text_read(struct fc_search_run *part, const struct fc_run_tex
 
 /* Returns the document's key in the hit cache. This is its commitment, the hash that identifies its
  * content. Display fields also depend on the linked entries in the supplement, so if there are any,
- * their commitments are hashed in. */
-static struct fc_hash cache_key(const struct fc_entry *entry, struct fc_span supplement)
+ * their commitments are hashed in. An assembled offer without any may lack its service, so it gets
+ * another key too. */
+static struct fc_hash cache_key(const struct fc_entry *entry,
+                                const struct fc_document_extras *extras)
 {
+    struct fc_span supplement = extras->supplement;
     struct fc_linked_entry linked;
     struct fc_hasher hasher;
-    if (supplement.len == 0)
+    if (!extras->is_assembled)
         return entry->commitment;
     fc_hasher_init(&hasher, "fedcat.linked.1");
     fc_hasher_add(&hasher, fc_span(entry->commitment.b, sizeof entry->commitment.b));
@@ -181,15 +184,16 @@ enum fc_err fc_run_cached_hit(struct fc_search_run *run, uint32_t doc,
     enum fc_err err = read_extras(run, doc, location, text);
     if (err != FC_OK)
         return err;
-    const struct fc_span supplement = fc_buf_span(&text->extras.supplement);
-    const struct fc_hash key = cache_key(entry, supplement);
+    const struct fc_document_extras extras = {.supplement = fc_buf_span(&text->extras.supplement),
+                                              .is_assembled = text->extras.is_assembled};
+    const struct fc_hash key = cache_key(entry, &extras);
     *cached = fc_hit_cache_find(memory->cache, &key);
     if (*cached)
         return FC_OK;
 
     err = read_content(run, location, entry, &text->plain);
     if (err == FC_OK && text->plain.len > 0)
-        err = fc_hit_cache_read(memory->cache, &key, fc_buf_span(&text->plain), supplement, cached);
+        err = fc_hit_cache_read(memory->cache, &key, fc_buf_span(&text->plain), &extras, cached);
     return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 

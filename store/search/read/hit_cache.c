@@ -200,13 +200,13 @@ static struct fc_cached_hit *make(struct fc_hit_cache *cache, const struct fc_ha
 }
 
 enum fc_err fc_hit_cache_read(struct fc_hit_cache *cache, const struct fc_hash *key,
-                              struct fc_span plain, struct fc_span supplement, const struct fc_cached_hit **cached)
+                              struct fc_span plain, const struct fc_document_extras *extras,
+                              const struct fc_cached_hit **cached)
 {
-    const struct fc_document_extras extras = {.supplement = supplement};
     struct fc_document document;
     fc_buf_clear(&cache->texts);
     fc_buf_clear(&cache->words);
-    enum fc_err err = fc_document_show_cached(&cache->names, plain, &extras, &document, take_text, cache);
+    enum fc_err err = fc_document_show_cached(&cache->names, plain, extras, &document, take_text, cache);
     if (err == FC_E_NOMEM)
         return err;
     if (err != FC_OK)

@@ -53,10 +53,11 @@ const struct fc_cached_hit *fc_hit_cache_find(struct fc_hit_cache *cache,
                                               const struct fc_hash *key);
 void fc_hit_cache_prefetch(const struct fc_hit_cache *cache, const struct fc_hash *key);
 
-/* Parses the uncompressed document `plain` with its supplement, caches the fields under `key`, and
- * points `*cached` at them. An unreadable document gives empty fields. Fails with FC_E_NOMEM. */
+/* Parses the uncompressed document `plain` with its extras (or NULL), caches the fields under
+ * `key`, and points `*cached` at them. An unreadable document gives empty fields. Fails with
+ * FC_E_NOMEM. */
 enum fc_err fc_hit_cache_read(struct fc_hit_cache *cache, const struct fc_hash *key,
-                              struct fc_span plain, struct fc_span supplement,
+                              struct fc_span plain, const struct fc_document_extras *extras,
                               const struct fc_cached_hit **cached);
 size_t fc_hit_cache_bytes(const struct fc_hit_cache *cache); /* as counted against the limit */
 

@@ -53,7 +53,7 @@ for status in ended revoked; do
 done
 
 decide takedown "Alpha SARL" https://alpha.example/compute --reason "court order"
-eventually 30 warns small '["unavailable"]'
+eventually 30 warns small '["unavailable", "service_missing"]'
 finds lifecycle:current "dear plain"
 finds hosting-only:EU ""
 quietly reindex

@@ -6,7 +6,6 @@
  * over. */
 
 #include "store/model/description/describer.h"
-#include "store/model/description/list_entry.h"
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
 
@@ -223,26 +222,13 @@ static struct fc_desc_values standards_of(struct fc_describer *describer)
     return fc_desc_dedup_values(describer, &standards);
 }
 
-static const char *list_of(struct fc_describer *describer)
-{
-    const struct fc_desc_objects others =
-        fc_desc_objects_of(describer, describer->subject, FC_PROP_OTHER);
-    for (uint32_t i = 0; i < others.count; i++) {
-        const struct fc_desc_object *object = &others.items[i];
-        const char *iri = object->node ? object->node->source->id : object->text;
-        if (strcmp(object->name->local, "wasDerivedFrom") == 0 && fc_is_list_key(iri))
-            return iri;
-    }
-    return nullptr;
-}
-
 static void describe_values(struct fc_describer *describer)
 {
     struct fc_description *about = describer->result;
     const struct fc_desc_node *node = describer->subject;
     about->identifiers = read_scalars(describer, FC_PROP_IDENTIFIER);
     about->sources = read_scalars(describer, FC_PROP_SOURCE);
-    about->list = list_of(describer);
+    about->list = fc_desc_list_key(describer);
     about->version = fc_desc_first_scalar(describer, node, FC_PROP_VERSION);
     describe_rights(describer);
     about->languages = inherited_values(describer, FC_PROP_LANGUAGE, FC_CODES_LANGUAGE);

@@ -5,6 +5,7 @@
 #include "store/model/description/document.h"
 
 #include "store/model/description/describer.h"
+#include "store/model/description/list_entry.h"
 #include "store/model/description/origin.h"
 #include "store/model/description/search_texts.h"
 #include "store/model/document/envelope.h"
@@ -80,16 +81,17 @@ static enum fc_err check_key(const struct fc_statements *statements, struct fc_e
     return FC_OK;
 }
 
-static enum fc_err describe(const struct request *request, struct fc_document *out,
-                            struct fc_error *error)
+static enum fc_err describe(const struct request *request, struct fc_span bytes,
+                            struct fc_document *out, struct fc_error *error)
 {
-    struct fc_describer describer = {.omits_warnings =
-                                         request->each && request->cache, /* for a search */
-                                     .arena = &out->arena,
-                                     .cache = request->cache,
-                                     .statements = &out->statements,
-                                     .extras = request->extras,
-                                     .result = &out->about};
+    struct fc_describer describer = {
+        .omits_warnings = request->each && request->cache, /* for a search */
+        .is_mapped = fc_span_begins(bytes, fc_span_str(FC_LIST_MAPPED_START)),
+        .arena = &out->arena,
+        .cache = request->cache,
+        .statements = &out->statements,
+        .extras = request->extras,
+        .result = &out->about};
     out->key = fc_summary_truncate(&describer, out->statements.key, FC_CONTENT_BYTES_MAX);
     out->id_bytes = out->statements.overlong_id_bytes;
     fc_describe(&describer);
@@ -129,7 +131,7 @@ static enum fc_err read_document(const struct request *request, struct fc_span b
     if (err == FC_OK && !request->stored)
         err = check_key(&out->statements, error);
     if (err == FC_OK)
-        err = describe(request, out, error);
+        err = describe(request, bytes, out, error);
     if (err != FC_OK)
         fc_document_finish(out);
     return err;

@@ -303,14 +303,14 @@ static void graft_entry(struct assembly *assembly, const struct link *link,
 }
 
 /* Looks up a link's entry and grafts its statements. `step` counts from 1, for the links in the
- * offer's own document. */
-static void follow_link(struct assembly *assembly, const struct link *link, unsigned step)
+ * offer's own document. Returns false if there is no such entry. */
+static bool follow_link(struct assembly *assembly, const struct link *link, unsigned step)
 {
     const struct fc_document_extras *extras = assembly->describer->extras;
     struct fc_linked_entry entry;
     if (!find_entry(extras, link, &entry)) {
         leave_unresolved(assembly, link, false);
-        return;
+        return false;
     }
 
     /* An entry beyond a limit is recorded in the supplement without its statements. */
@@ -327,7 +327,9 @@ static void follow_link(struct assembly *assembly, const struct link *link, unsi
     if (entry.statements.len > 0)
         graft_entry(assembly, link, &entry);
     else
-        leave_unresolved(assembly, link, entry.status != FC_SERVICE_TAKEN_DOWN);
+        leave_unresolved(assembly, link,
+                         entry.status != FC_SERVICE_TAKEN_DOWN && !entry.gives_only_status);
+    return true;
 }
 
 /* Orders links by IRI, and those of one IRI by node, with strings last. */
@@ -378,7 +380,7 @@ static bool take_step(struct assembly *assembly, unsigned step)
             break;
         }
         fc_desc_add_string(describer, &assembly->tried, link->iri);
-        follow_link(assembly, link, step);
+        (void)follow_link(assembly, link, step);
     }
 
     /* The describer's nodes must be rebuilt from the extended statements. If memory runs out, that
@@ -393,6 +395,43 @@ static void take_steps(struct assembly *assembly)
     unsigned step = 1;
     while (take_step(assembly, step))
         step++;
+}
+
+const char *fc_desc_list_key(struct fc_describer *describer)
+{
+    const struct fc_desc_objects others =
+        fc_desc_objects_of(describer, describer->subject, FC_PROP_OTHER);
+    for (uint32_t i = 0; i < others.count; i++) {
+        const struct fc_desc_object *object = &others.items[i];
+        const char *iri = object->node ? object->node->source->id : object->text;
+        if (strcmp(object->name->local, "wasDerivedFrom") == 0 && fc_is_list_key(iri))
+            return iri;
+    }
+    return nullptr;
+}
+
+/* Whether a link to a size's service may well mean a manufacturer's page: it calls its target a
+ * model, or is a web address on another host that is written as a string. `node` is NULL for
+ * a string. */
+static bool may_be_web_page(const struct fc_describer *describer, const struct fc_desc_node *node,
+                            const char *iri)
+{
+    if (node)
+        return fc_stmt_has_type_named(node->source, "ProductModel");
+    const char *key = describer->statements->key;
+    const struct fc_span host = fc_url_host(fc_span_str(iri));
+    return host.len > 0 && !fc_span_eq(host, fc_url_host(fc_span_str(key ? key : "")));
+}
+
+/* Whether a size is off sale unless its link finds an entry. The items of a harvested OfferCatalog
+ * are not, because their provider wrote those links for the web. */
+static bool needs_service(struct fc_describer *describer, const struct fc_desc_node *node,
+                          const char *iri)
+{
+    if (!describer->extras || !describer->extras->is_assembled)
+        return false;
+    const bool is_copied_item = !describer->is_mapped && fc_desc_list_key(describer);
+    return !is_copied_item && !may_be_web_page(describer, node, iri);
 }
 
 /* Grafts the statements of a size's service onto the size. A service that the document describes
@@ -416,7 +455,9 @@ static void inherit(struct assembly *assembly)
     about->variant_of = link.iri;
     if (link.iri) {
         fc_describe_own_attributes(describer);
-        follow_link(assembly, &link, 1);
+        if (!follow_link(assembly, &link, 1) && !is_described &&
+            needs_service(describer, services.items->node, link.iri))
+            about->service_status = FC_SERVICE_MISSING;
     }
     describer->has_unknown_service = !about->has_inherited && (!is_described || services.count > 1);
     about->law_unresolved |= describer->has_unknown_service;

@@ -12,6 +12,7 @@
 #include "store/derived/offers/batch.h"
 #include "store/derived/offers/lookup.h"
 #include "store/derived/offers/run.h"
+#include "store/model/description/document.h"
 #include "tests/support/replica.h"
 
 #define assert_ok(call) assert_int_equal(call, FC_OK)
@@ -274,6 +275,56 @@ static void the_shortcut_watches_the_same_names_without_reading(void **state)
     fc_buf_finish(&shortcut);
 }
 
+/* -- a size and its service -------------------------------------------------------------------- */
+
+#define SERVICE(id, members)                                                                       \
+    "{\"@context\":{\"@vocab\":\"https://schema.org/\"},\"@id\":\"" id                             \
+    "\",\"@type\":\"Service\"," members "}"
+#define SIZE(name)                                                                                 \
+    SERVICE("urn:size", "\"name\":\"" name "\",\"isVariantOf\":{\"@id\":\"urn:service\"}")
+
+/* What readers are told of the size's service. */
+static enum fc_service_status shown_status(void)
+{
+    const struct fc_hash key_hash = fc_key_hash(fc_span_str("urn:size"));
+    struct fc_offer_extras extras = {};
+    struct fc_document size;
+    assert_ok(fc_offer_extras_get(node.replica, &acme.id, &key_hash, &extras));
+    const struct fc_document_extras view = fc_offer_extras_view(&extras);
+    assert_ok(fc_document_describe_with(fc_span_str(SIZE("Small")), &view, &size));
+    const enum fc_service_status status = size.about.service_status;
+    fc_document_finish(&size);
+    fc_offer_extras_finish(&extras);
+    return status;
+}
+
+static void a_missing_service_is_found_without_indexing_again(void **state)
+{
+    (void)state;
+    struct fc_offer_mark before, after;
+    fc_test_publish_one(&node, &acme, "urn:size", SIZE("Small"));
+    assert_true(fc_offer_mark(node.replica, &before));
+    assert_true(needs_batch());
+    assert_true(fc_offer_mark(node.replica, &after));
+    assert_int_equal(after.documents, before.documents);
+    assert_int_equal(shown_status(), FC_SERVICE_MISSING);
+}
+
+static void an_edit_does_not_make_a_service_look_missing(void **state)
+{
+    (void)state;
+    fc_test_publish_one(&node, &acme, "urn:service", SERVICE("urn:service", "\"name\":\"Old\""));
+    fc_test_publish_one(&node, &acme, "urn:size", SIZE("Tiny"));
+    assert_true(needs_batch());
+    fc_test_publish_one(&node, &acme, "urn:service", SERVICE("urn:service", "\"name\":\"New\""));
+    assert_int_equal(shown_status(), FC_SERVICE_ACTIVE);
+    assert_true(needs_batch());
+    fc_test_publish_one(&node, &acme, "urn:size", SIZE("Small"));
+    assert_int_equal(shown_status(), FC_SERVICE_ACTIVE);
+    assert_true(needs_batch());
+    assert_int_equal(shown_status(), FC_SERVICE_ACTIVE);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -284,6 +335,10 @@ int main(void)
                                         tear_down),
         cmocka_unit_test_setup_teardown(filters_follow_new_watch_lists, set_up, tear_down),
         cmocka_unit_test_setup_teardown(the_shortcut_watches_the_same_names_without_reading, set_up,
+                                        tear_down),
+        cmocka_unit_test_setup_teardown(a_missing_service_is_found_without_indexing_again, set_up,
+                                        tear_down),
+        cmocka_unit_test_setup_teardown(an_edit_does_not_make_a_service_look_missing, set_up,
                                         tear_down),
     };
     return cmocka_run_group_tests(tests, nullptr, nullptr);

@@ -50,8 +50,7 @@ static void a_hit_says_what_the_document_says(void **state)
     assert_non_null(text);
     assert_non_null(cache);
     assert_null(fc_hit_cache_find(cache, &one));
-    assert_int_equal(fc_hit_cache_read(cache, &one, write(text, 7, 3), (struct fc_span){}, &cached),
-                     FC_OK);
+    assert_int_equal(fc_hit_cache_read(cache, &one, write(text, 7, 3), nullptr, &cached), FC_OK);
     memset(text, 'x', TEXT_MAX); /* it has its own copy */
     for (unsigned again = 0; again < 2; again++) {
         assert_true(is(cached->name, "Name 7") && is(cached->kind, "service"));
@@ -80,9 +79,8 @@ static void what_cannot_be_read_says_nothing(void **state)
     struct fc_hash one = number(1);
     (void)state;
     assert_non_null(cache);
-    assert_int_equal(
-        fc_hit_cache_read(cache, &one, fc_span_str("{\"name\":"), (struct fc_span){}, &cached),
-        FC_OK);
+    assert_int_equal(fc_hit_cache_read(cache, &one, fc_span_str("{\"name\":"), nullptr, &cached),
+                     FC_OK);
     assert_true(!cached->name.data && !cached->kind.data && cached->text_count == 0);
     assert_ptr_equal(fc_hit_cache_find(cache, &one), cached);
     fc_hit_cache_destroy(cache);
@@ -97,13 +95,11 @@ static void large_ones_are_not_kept(void **state)
     (void)state;
     assert_non_null(text);
     assert_non_null(cache);
-    assert_int_equal(
-        fc_hit_cache_read(cache, &one, write(text, 1, 9000), (struct fc_span){}, &cached), FC_OK);
+    assert_int_equal(fc_hit_cache_read(cache, &one, write(text, 1, 9000), nullptr, &cached), FC_OK);
     assert_true(is(cached->name, "Name 1")); /* it can be shown all the same */
     assert_null(fc_hit_cache_find(cache, &one));
     assert_int_equal(fc_hit_cache_bytes(cache), 0);
-    assert_int_equal(
-        fc_hit_cache_read(cache, &two, write(text, 2, 9000), (struct fc_span){}, &cached), FC_OK);
+    assert_int_equal(fc_hit_cache_read(cache, &two, write(text, 2, 9000), nullptr, &cached), FC_OK);
     assert_true(is(cached->name, "Name 2"));
     fc_hit_cache_destroy(cache);
     free(text);
@@ -131,8 +127,7 @@ static void it_stays_within_its_bound(void **state)
         missed += often && !cached;
         if (!cached) {
             struct fc_span plain = write(text, value, (unsigned)test_rng_below(&seed, 500));
-            assert_int_equal(
-                fc_hit_cache_read(cache, &commitment, plain, (struct fc_span){}, &cached), FC_OK);
+            assert_int_equal(fc_hit_cache_read(cache, &commitment, plain, nullptr, &cached), FC_OK);
             assert_ptr_equal(fc_hit_cache_find(cache, &commitment), cached);
         }
         snprintf(name, sizeof name, "Name %u", (unsigned)value);

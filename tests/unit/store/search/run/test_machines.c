@@ -73,8 +73,10 @@ static void publish(struct trial *trial, unsigned number)
         "{'@context':{'@vocab':'https://schema.org/','gx':'https://w3id.org/gaia-x/development#'},"
         "'@id':'%s','@type':'Service','provider':{'name':'Provider %u'},",
         key, offer->provider);
+    /* The service is described in place, because a size of a missing one would rank last. */
     if (offer->service != UNSTATED)
-        fc_buf_format(&json, "'isVariantOf':{'@id':'urn:service:%u'},", offer->service);
+        fc_buf_format(&json, "'isVariantOf':{'@id':'urn:service:%u','keywords':'cloud'},",
+                      offer->service);
     if (offer->euros != UNSTATED)
         fc_buf_format(&json,
                       "'offers':{'priceCurrency':'EUR','priceSpecification':{'price':%u,'unitText':"
