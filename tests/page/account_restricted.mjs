@@ -89,6 +89,25 @@ test("a provider downloads its restricted offers, if it may read them", async ()
   await f.axe(page, "restricted-download-phone");
 });
 
+test("a provider sees how many sizes its download omits, and a size names its missing service", async () => {
+  const sheet = path.join(f.scratch, "size.json");
+  const publishSize = (name, service, ...options) => {
+    const isVariantOf = { "@id": `https://offers.example/${service}` };
+    writeFileSync(sheet, JSON.stringify({ "@context": "https://schema.org/", "@id": `https://offers.example/${name}`, "@type": "Service", name, isVariantOf }));
+    node.run("publish", ...options, sheet);
+  };
+  publishSize("Minnow", "Open", "--for", "members");
+  publishSize("Orphan", "Absent");
+  const page = await f.signIn(node, node.token("--participant", node.name, "--read"));
+  await page.goto(`${node.url}/account/offers/sheet`);
+  await page.getByText("Restricted sizes that the download omits: 1").waitFor();
+  await f.axe(page, "sheet-omissions");
+
+  await f.eventually(async () => (await (await fetch(`${node.url}/v1/search?q=Orphan`)).json()).hits[0]?.warnings.length > 0);
+  await page.goto(`${node.url}/search?q=Orphan`);
+  await page.locator(".hit .badge.warn", { hasText: "Its service is not in the catalogue" }).waitFor();
+});
+
 test("a connector's first request with a reader's JWT waits for the provider's keys", async () => {
   node.settings.http.sign_in.oidc = { issuer: provider.issuer, client_id: "fedcat", roles: [{ claim: "groups", value: "buyers", role: "reader", participant: node.participant }] };
   await node.reload();

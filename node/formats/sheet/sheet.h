@@ -153,8 +153,21 @@ void fc_sheet_export_set_locale(struct fc_sheet_export *export, struct fc_sheet_
 enum fc_err fc_sheet_export_add(struct fc_sheet_export *export, const struct fc_hash *participant,
                                 const char *key, uint64_t version, struct fc_span document);
 
-/* Appends the sheet to `out`. Fails like fc_sheet_template, or with FC_E_BOUND if there are more
- * rows than a worksheet holds. */
+/* What the audience splits: sizes of the sheet's services, and services of its sizes. */
+struct fc_sheet_omissions {
+    uint64_t sizes, services;
+};
+
+/* Whether any added entry is a service or a size. If not, nothing can count as omitted. */
+bool fc_sheet_export_has_services(const struct fc_sheet_export *export);
+
+/* Counts an offer that gets no row, if it belongs with one that does. Call it after all entries
+ * have been added. Fails only with FC_E_NOMEM. */
+enum fc_err fc_sheet_export_omit(struct fc_sheet_export *export, struct fc_span key,
+                                 struct fc_span document, struct fc_sheet_omissions *omissions);
+
+/* Appends the sheet to `out`, ordered by key, but with each service's sizes after it. Fails like
+ * fc_sheet_template, or with FC_E_BOUND if there are more rows than a worksheet holds. */
 enum fc_err fc_sheet_export_write(struct fc_sheet_export *export, const char *language,
                                   struct fc_buf *out);
 

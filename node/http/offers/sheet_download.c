@@ -1,10 +1,12 @@
 /* Downloads of the empty spreadsheet template, and of a participant's offers as a spreadsheet. The
  * offers are collected in time slices, and the file is then written on a job thread. */
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 
 #include "node/http/offers/offers.h"
 #include "node/http/offers/sheet_plan.h"
+#include "node/http/v1/own_offers.h"
 #include "node/http/v1/v1.h"
 #include "node/os/clock.h"
 
@@ -17,6 +19,10 @@ struct download {
     size_t count, bytes; /* the entries visited so far, and the total size of their documents */
     struct fc_replica *replica; /* during one slice */
     uint64_t slice_end_us;
+    /* The restricted offers are visited next, in the same way. */
+    struct fc_own_feed feed; /* during one slice */
+    size_t restricted_count;
+    struct fc_sheet_omissions omitted;
     struct fc_buf file;
     enum fc_err err;
 };
@@ -39,6 +45,14 @@ static void write_file(void *arg)
         download->err = fc_sheet_template(download->format, language, &download->file);
 }
 
+static void set_count_header(struct fc_http_call *call, const char *name, uint64_t count)
+{
+    char text[24];
+    (void)snprintf(text, sizeof text, "%" PRIu64, count);
+    if (count > 0)
+        fc_http_set(call, name, text);
+}
+
 static void reply_with_file(struct fc_http_call *call)
 {
     struct download *download = fc_http_kept(call);
@@ -57,6 +71,8 @@ static void reply_with_file(struct fc_http_call *call)
         (void)snprintf(disposition, sizeof disposition, "attachment; filename=\"%s.%s\"",
                        download->export ? "offers" : "template", is_csv ? "csv" : "xlsx");
         fc_http_set(call, "Content-Disposition", disposition);
+        set_count_header(call, "Fedcat-Omitted-Sizes", download->omitted.sizes);
+        set_count_header(call, "Fedcat-Omitted-Services", download->omitted.services);
         fc_http_reply(call, 200,
                       is_csv ? "text/csv; charset=utf-8"
                              : "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
@@ -97,8 +113,50 @@ static enum fc_err add_entry(void *ctx, const struct fc_entry *entry)
     return fc_clock_mono_us() > download->slice_end_us ? FC_E_AGAIN : FC_OK;
 }
 
+static enum fc_err omit_offer(void *ctx, const struct fc_own_offer *listed)
+{
+    struct download *download = ctx;
+    struct fc_buf storage = {};
+    struct fc_own_offer offer;
+    download->restricted_count++;
+    download->last_key_hash = listed->encrypted_key_hash;
+    enum fc_err err =
+        fc_own_feed_offer(&download->feed, &listed->entry.entry.key_hash, &storage, &offer);
+    if (err == FC_OK)
+        err = fc_sheet_export_omit(download->export, offer.entry.entry.key, offer.document,
+                                   &download->omitted);
+    fc_buf_finish(&storage);
+    if (err != FC_OK && err != FC_E_MISSING)
+        return err;
+    return fc_clock_mono_us() > download->slice_end_us ? FC_E_AGAIN : FC_OK;
+}
+
+/* Counts the omitted sizes and services for one time slice, if the caller may know of them. Then it
+ * either pauses the request and is called again, or hands the export to a job thread that writes
+ * the file. */
+static void count_omissions(struct fc_http_call *call)
+{
+    struct download *download = fc_http_kept(call);
+    const struct fc_hash after = download->last_key_hash;
+    enum fc_err err = FC_OK;
+    if (!fc_own_feed_open(call, &download->participant, &download->feed))
+        return;
+    download->slice_end_us = fc_clock_mono_us() + FC_HTTP_SLICE_US;
+    if (download->feed.readable && fc_sheet_export_has_services(download->export))
+        err = fc_own_feed_offers(&download->feed, download->restricted_count > 0 ? &after : nullptr,
+                                 omit_offer, download);
+    if (err == FC_E_AGAIN) {
+        fc_http_pause(call, count_omissions);
+        return;
+    }
+    /* Restricted offers that cannot be read must not withhold the public ones. */
+    if (err != FC_OK)
+        download->omitted = (struct fc_sheet_omissions){};
+    fc_http_work(call, write_file, reply_with_file);
+}
+
 /* Adds entries to the export for one time slice. Then it either pauses the request and is called
- * again, or hands the export to a job thread that writes the file. */
+ * again, or goes on to the restricted offers. */
 static void collect_entries(struct fc_http_call *call)
 {
     struct download *download = fc_http_kept(call);
@@ -112,7 +170,7 @@ static void collect_entries(struct fc_http_call *call)
     if (download->err == FC_E_AGAIN)
         fc_http_pause(call, collect_entries);
     else if (download->err == FC_OK || download->err == FC_E_MISSING)
-        fc_http_work(call, write_file, reply_with_file);
+        count_omissions(call);
     else
         reply_with_file(call);
 }

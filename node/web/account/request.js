@@ -63,7 +63,7 @@ function parseOrUndefined(text) {
  * @param {string} method
  * @param {string} path
  * @param {RequestOptions} [options]
- * @returns {Promise<any>} the parsed response; rejects with a Problem that has it as `body`
+ * @returns {Promise<any>} the parsed response, or the headers for HEAD; rejects with a Problem that has it as `body`
  */
 export async function request(method, path, { json, body, type, query, headers, signal } = {}) {
   const url = new URL(root + path, location.origin);
@@ -92,7 +92,7 @@ export async function request(method, path, { json, body, type, query, headers, 
     throw signal?.aborted ? error : new Problem(0, "UNREACHABLE", "");
   }
   const value = parseOrUndefined(text);
-  if (response.ok) return value;
+  if (response.ok) return method === "HEAD" ? response.headers : value;
   throw Object.assign(new Problem(response.status, value?.code ?? "", value?.detail ?? ""), { body: value });
 }
 

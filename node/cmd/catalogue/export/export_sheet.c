@@ -18,6 +18,9 @@ struct exporter {
      * among the offers. Those datasets list their files in separate "part" entries, which the sheet
      * omits. */
     uint64_t written, non_offers, without_files;
+    struct fc_client *client;
+    bool has_restricted;
+    struct fc_sheet_omissions omitted;
 };
 
 bool fc_export_sheet_format(const char *name, enum fc_sheet_format *format)
@@ -71,18 +74,46 @@ static enum fc_err add_entry(void *ctx, const struct fc_message_entry *entry,
     return err;
 }
 
-/* A callback for fc_client_own_offers, which lists a participant's restricted offers. It stops at
- * the first, so the result FC_E_KNOWN means that there is at least one. */
-static enum fc_err stop_at_first(void *ctx, const struct fc_own_offer *offer)
+static enum fc_err omit_document(void *ctx, const struct fc_own_offer *offer)
 {
-    (void)ctx, (void)offer;
-    return FC_E_KNOWN;
+    struct exporter *exporter = ctx;
+    return fc_sheet_export_omit(exporter->sheet, offer->entry.entry.key, offer->document,
+                                &exporter->omitted);
+}
+
+/* Stops the listing with FC_E_KNOWN if the sheet has no services, as nothing can count then. */
+static enum fc_err omit_offer(void *ctx, const struct fc_own_offer *offer)
+{
+    struct exporter *exporter = ctx;
+    exporter->has_restricted = true;
+    if (!fc_sheet_export_has_services(exporter->sheet))
+        return FC_E_KNOWN;
+    const enum fc_err err = fc_client_own_offer(exporter->client, &offer->entry.participant,
+                                                &offer->entry.entry.key_hash, omit_document, ctx);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+/* Only a node with the participant's reading key can tell what is left out. */
+static void note_restricted(struct fc_cli *cli, struct exporter *exporter,
+                            const struct fc_hash *participant)
+{
+    const bool is_counted =
+        fc_client_own_offers(exporter->client, participant, omit_offer, exporter) == FC_OK;
+    const struct fc_sheet_omissions *omitted = &exporter->omitted;
+    if (exporter->has_restricted)
+        fc_cli_note(cli, "restricted offers were left out: use fedcat export --restricted");
+    if (is_counted && omitted->sizes > 0)
+        fc_cli_note(cli, "the sheet omits %" PRIu64 " restricted %s of its services",
+                    omitted->sizes, omitted->sizes == 1 ? "size" : "sizes");
+    if (is_counted && omitted->services > 0)
+        fc_cli_note(cli, "the sheet omits %" PRIu64 " restricted %s whose sizes it has",
+                    omitted->services, omitted->services == 1 ? "service" : "services");
 }
 
 enum fc_exit fc_export_sheet(struct fc_cli *cli, struct fc_client *client, const char *participant,
                              enum fc_sheet_format format, const char *language, FILE *out)
 {
-    struct exporter exporter = {};
+    struct exporter exporter = {.client = client};
     struct fc_buf bytes = {};
     struct fc_hash id;
     enum fc_exit status =
@@ -111,8 +142,8 @@ enum fc_exit fc_export_sheet(struct fc_cli *cli, struct fc_client *client, const
                     "and an import keeps them all",
                     exporter.without_files);
     }
-    if (err == FC_OK && fc_client_own_offers(client, &id, stop_at_first, nullptr) == FC_E_KNOWN)
-        fc_cli_note(cli, "restricted offers were left out: use fedcat export --restricted");
+    if (err == FC_OK)
+        note_restricted(cli, &exporter, &id);
 
     fc_sheet_export_destroy(exporter.sheet);
     fc_buf_finish(&bytes);

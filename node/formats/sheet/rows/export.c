@@ -11,8 +11,11 @@
 #include "node/formats/sheet/rows/split_price.h"
 #include "node/formats/table/writer.h"
 #include "store/core/record/part.h"
+#include "store/core/record/record.h"
 #include "store/model/description/attributes.h"
+#include "store/model/description/document.h"
 #include "store/util/append.h"
+#include "store/util/hash_map.h"
 #include "store/util/json/json.h"
 #include "store/util/list.h"
 
@@ -22,6 +25,19 @@ enum { END_OF_ROW = 0xffff, END_OF_ENTRY = 0xfffe };
 /* The slots that every export has: each field without a language, and then two parts of a price.
  * Those are filed under the minimum term, with which they stand. */
 enum { TAX_SLOT = FC_COLS, CAP_SLOT, FIXED_SLOTS };
+
+/* What ties a size to its service: they share a name. A service's names are the hashes of its key
+ * and its subject. A size's are those of its link, with and without the fragment. */
+struct ties {
+    enum { UNTIED, SERVICE, SIZE } role;
+    struct fc_hash names[2];
+};
+
+struct entry {
+    size_t at;        /* its offset in `cells` */
+    size_t leader_at; /* that of the service which it follows, or its own */
+    struct ties ties;
+};
 
 struct fc_sheet_export {
     enum fc_sheet_format format;
@@ -33,11 +49,12 @@ struct fc_sheet_export {
     /* The buffered cells, each a uint16_t slot number and a NUL-terminated string. An entry's first
      * cell is its key. */
     struct fc_buf cells;
-    size_t *entries; /* the offset of each entry in `cells` */
+    struct entry *entries;
     size_t entry_count, entry_cap;
-    bool has_service;    /* some entry is a service */
-    uint64_t version;    /* the highest version of any entry */
-    struct fc_buf token; /* scratch space for one token */
+    struct fc_hash_map services, sizes; /* from each name to the offset of an entry with it */
+    bool has_service;                   /* some entry is a service */
+    uint64_t version;                   /* the highest version of any entry */
+    struct fc_buf token;                /* scratch space for one token */
 };
 
 enum fc_err fc_sheet_export_create(enum fc_sheet_format format, struct fc_sheet_export **out)
@@ -61,6 +78,8 @@ void fc_sheet_export_destroy(struct fc_sheet_export *export)
     fc_sheet_model_finish(&export->model);
     fc_buf_finish(&export->cells);
     fc_buf_finish(&export->token);
+    fc_hash_map_finish(&export->services);
+    fc_hash_map_finish(&export->sizes);
     free(export->entries);
     free(export);
 }
@@ -139,6 +158,100 @@ static uint64_t buffer_split_price(struct fc_sheet_export *export)
     return replaced;
 }
 
+/* -- services and their sizes ------------------------------------------------------------------ */
+
+/* `link` may be NULL. */
+static struct ties ties_from(const char *key, const char *subject, const char *link)
+{
+    if (link)
+        return (struct ties){
+            SIZE, {fc_key_hash(fc_span_str(link)), fc_key_hash(fc_span(link, strcspn(link, "#")))}};
+    return (struct ties){SERVICE,
+                         {fc_key_hash(fc_span_str(key)), fc_key_hash(fc_span_str(subject))}};
+}
+
+/* Reads the ties of the entry that the model has loaded. The model is exact only for a document
+ * that a sheet created: it lacks most of a signed one, for example. */
+static enum fc_err read_ties(const struct fc_sheet_model *model, struct fc_span content,
+                             struct ties *out)
+{
+    const char *key = model->subject->iri;
+    struct fc_document document;
+    *out = (struct ties){};
+    if (fc_sheet_kind_of(model->subject) != FC_SHEET_SERVICE &&
+        model->origin != FC_ORIGIN_READ_ONLY)
+        return FC_OK;
+    if (model->origin == FC_ORIGIN_SHEET) {
+        const struct fc_sheet_statement *link =
+            fc_sheet_first_link(model->subject, &fc_sheet_fields[FC_COL_VARIANT_OF].property);
+        *out = ties_from(key, key, link ? link->node->iri : nullptr);
+        return FC_OK;
+    }
+    const enum fc_err err = fc_document_index(content, &document, nullptr, nullptr);
+    if (err != FC_OK)
+        return err == FC_E_NOMEM ? err : FC_OK;
+    if (strcmp(document.kind, "service") == 0)
+        *out = ties_from(key, document.subject ? document.subject : key, document.about.variant_of);
+    fc_document_finish(&document);
+    return FC_OK;
+}
+
+static struct fc_span name_at(const struct ties *ties, size_t index)
+{
+    return fc_span(ties->names[index].b, sizeof ties->names[index].b);
+}
+
+/* Returns the offset of a size's service, or of one of a service's sizes; or NULL if that has no
+ * row. */
+static const size_t *find_tied(const struct fc_sheet_export *export, const struct ties *ties)
+{
+    const struct fc_hash_map *map = ties->role == SIZE ? &export->services : &export->sizes;
+    const size_t *at = nullptr;
+    for (size_t i = 0; i < 2 && !at && ties->role != UNTIED; i++)
+        at = fc_hash_map_get(map, name_at(ties, i));
+    return at;
+}
+
+/* Appends the loaded entry to `entries`. */
+static enum fc_err list_entry(struct fc_sheet_export *export, struct fc_span content)
+{
+    if (!fc_list_room(export->entries, export->entry_count, export->entry_cap))
+        return FC_E_NOMEM;
+    struct entry *entry = &export->entries[export->entry_count++];
+    *entry = (struct entry){.at = export->cells.len, .leader_at = export->cells.len};
+    enum fc_err err = read_ties(&export->model, content, &entry->ties);
+    struct fc_hash_map *map = entry->ties.role == SIZE ? &export->sizes : &export->services;
+    for (size_t i = 0; i < 2 && err == FC_OK && entry->ties.role != UNTIED; i++)
+        if (!fc_hash_map_get(map, name_at(&entry->ties, i)))
+            err = fc_hash_map_add(map, name_at(&entry->ties, i), &entry->at, sizeof entry->at);
+    return err;
+}
+
+bool fc_sheet_export_has_services(const struct fc_sheet_export *export)
+{
+    return export->services.table.count > 0 || export->sizes.table.count > 0;
+}
+
+enum fc_err fc_sheet_export_omit(struct fc_sheet_export *export, struct fc_span key,
+                                 struct fc_span document, struct fc_sheet_omissions *omissions)
+{
+    struct ties ties;
+    char *key_text = (char *)fc_span_dup(key);
+    if (!key_text)
+        return FC_E_NOMEM;
+    fc_sheet_model_load(&export->model, key_text, &document);
+    const enum fc_err err =
+        export->model.err == FC_OK ? read_ties(&export->model, document, &ties) : FC_E_NOMEM;
+    if (err == FC_OK && find_tied(export, &ties)) {
+        omissions->sizes += ties.role == SIZE;
+        omissions->services += ties.role == SERVICE;
+    }
+    free(key_text);
+    return err;
+}
+
+/* -- adding and writing ------------------------------------------------------------------------ */
+
 enum fc_err fc_sheet_export_add(struct fc_sheet_export *export, const struct fc_hash *participant,
                                 const char *key, uint64_t version, struct fc_span document)
 {
@@ -147,11 +260,9 @@ enum fc_err fc_sheet_export_add(struct fc_sheet_export *export, const struct fc_
     if (fc_part_is(fc_span_str(key)))
         return FC_OK;
     fc_sheet_model_load(model, key, &document);
-    if (model->err != FC_OK ||
-        !fc_list_room(export->entries, export->entry_count, export->entry_cap))
+    if (model->err != FC_OK || list_entry(export, document) != FC_OK)
         return FC_E_NOMEM;
 
-    export->entries[export->entry_count++] = export->cells.len;
     const struct fc_sheet_text *texts = fc_sheet_render_entry(model);
     size_t row = 0;
     export->has_service |= fc_sheet_kind_of(model->subject) == FC_SHEET_SERVICE;
@@ -187,11 +298,30 @@ enum fc_err fc_sheet_export_add(struct fc_sheet_export *export, const struct fc_
     return export->token.failed || export->cells.failed ? FC_E_NOMEM : model->err;
 }
 
-/* Orders two offsets from `entries` by their keys, which follow the first cell's slot number. */
-static int compare_keys(const void *a, const void *b, void *cells)
+/* An entry's key follows its first cell's slot number. */
+static int compare_entries(const void *a, const void *b, void *cells)
 {
+    const struct entry *left = a, *right = b;
     const char *keys = (const char *)cells + sizeof(uint16_t);
-    return strcmp(keys + *(const size_t *)a, keys + *(const size_t *)b);
+    if (left->leader_at != right->leader_at)
+        return strcmp(keys + left->leader_at, keys + right->leader_at);
+    if (left->ties.role != right->ties.role)
+        return left->ties.role == SIZE ? 1 : -1;
+    return strcmp(keys + left->at, keys + right->at);
+}
+
+static void sort_entries(struct fc_sheet_export *export)
+{
+    for (size_t i = 0; i < export->entry_count; i++) {
+        struct entry *entry = &export->entries[i];
+        const size_t *service_at =
+            entry->ties.role == SIZE ? find_tied(export, &entry->ties) : nullptr;
+        if (service_at)
+            entry->leader_at = *service_at;
+    }
+    if (export->entry_count > 1)
+        qsort_r(export->entries, export->entry_count, sizeof *export->entries, compare_entries,
+                export->cells.data);
 }
 
 /* The minimum term has a later number than the columns that it stands with. */
@@ -329,12 +459,11 @@ enum fc_err fc_sheet_export_write(struct fc_sheet_export *export, const char *la
     if (write_headings(export, order, count, language_index, &writer) != FC_OK)
         return FC_E_NOMEM;
 
-    if (export->entry_count > 1)
-        qsort_r(export->entries, export->entry_count, sizeof *export->entries, compare_keys,
-                export->cells.data);
+    sort_entries(export);
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < export->entry_count && err == FC_OK; i++)
-        err = write_entry(export, export->cells.data + export->entries[i], order, count, &writer);
+        err =
+            write_entry(export, export->cells.data + export->entries[i].at, order, count, &writer);
     const enum fc_err end_err = fc_table_writer_end(&writer, count, out);
     return err == FC_OK ? end_err : err;
 }

@@ -5,7 +5,7 @@
  * to confirm what the user has seen. */
 import { h, icon, replace } from "../../js/dom.js";
 import { current, languages, number, t } from "../../js/i18n.js";
-import { busy } from "../../js/states.js";
+import { busy, notice } from "../../js/states.js";
 import { send } from "../session.js";
 import { chooseAudience } from "./audience.js";
 import { optionsOf } from "./inputs.js";
@@ -150,12 +150,29 @@ function publishButton(plan, click) {
   return h("p", {}, h("button", { class: "button main", type: "button", on: { click } }, label));
 }
 
+/**
+ * Says how many restricted sizes and services the download omits. The node must build the sheet to count them, so it
+ * is asked only if there are restricted offers that the user may read.
+ * @type {(page: Page, card: HTMLElement) => Promise<void>}
+ */
+async function showOmissions(page, card) {
+  await send("HEAD", accountPath(page, "restricted"), { signal: page.signal });
+  const headers = await send("HEAD", accountPath(page, "sheet"), { query: { format: "csv" }, signal: page.signal });
+  const lines = [
+    ["offers.omitted_sizes", headers.get("Fedcat-Omitted-Sizes")],
+    ["offers.omitted_services", headers.get("Fedcat-Omitted-Services")],
+  ].flatMap(([key, count]) => (count ? [h("p", {}, t(key, { count: number(Number(count)) }))] : []));
+  if (lines.length > 0) card.append(notice("info", lines));
+}
+
 /** @param {Page} page */
 function downloadsCard(page) {
-  return h("div", { class: "card stack" },
+  const card = h("div", { class: "card stack" },
     downloads(t("offers.template"), "/v1/account/template"),
     downloads(t("account.offers"), accountPath(page, "sheet")),
   );
+  showOmissions(page, card).catch(() => {}); /* the downloads work without it */
+  return card;
 }
 
 /** @type {(page: Page) => Promise<{ title: string }>} */
