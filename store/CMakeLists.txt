@@ -69,7 +69,7 @@ function(fc_embed_texts source pattern)
     set_property(SOURCE ${source} APPEND PROPERTY INCLUDE_DIRECTORIES ${CMAKE_CURRENT_BINARY_DIR}/texts)
 endfunction()
 
-fc_compile_tables(util/text/audience_words.c audience_words)
+fc_compile_tables(util/text/audience_words.c audience_words secrecy_marks)
 fc_compile_tables(util/text/iso639.c iso639)
 fc_compile_tables(util/text/theme.c themes)
 fc_compile_tables(util/text/value_name.c language_names kind_names)

@@ -49,6 +49,19 @@ static bool is_sole_operator(const struct others *others)
     return others->operators.count == 0;
 }
 
+bool fc_gate_has_other_operator(const struct fc_ledger *ledger, const struct fc_key *node_key)
+{
+    struct fc_node self, node;
+    if (fc_ledger_node(ledger, node_key, &self) != FC_OK)
+        return false; /* no peer would answer it */
+    for (size_t i = 0; i < fc_ledger_node_count(ledger); i++) {
+        fc_ledger_node_at(ledger, i, &node);
+        if (node.descriptor && !fc_hash_eq(&node.participant, &self.participant))
+            return true;
+    }
+    return false;
+}
+
 /* -- the clock --------------------------------------------------------------------------------- */
 
 static bool is_confirmed(const struct fc_gate *gate, int64_t offset_ms)
@@ -258,6 +271,7 @@ static void weigh_evidence(struct fc_gate *gate, struct fc_core *core, uint64_t 
                                        .asks_own_nodes = is_sole_operator(&others)};
     fc_clock_votes_count(core, &poll, &evidence->votes);
     evidence->has_peer = heard->count > 0;
+    gate->is_feed_confirmed |= core->heard.operators.count > 0;
     evidence->is_caught_up = has_heard_enough(heard, existing, now_us);
 
     const bool do_peers_open =
@@ -308,7 +322,7 @@ void fc_gate_confirm(struct fc_gate *gate, uint64_t now_us)
 {
     open_gate(gate);
     gate->confirmer = FC_CONFIRMED_BY_OWNER;
-    gate->has_waited = true;
+    gate->has_waited = gate->is_feed_confirmed = true;
     gate->cloned_until_us = 0;
     note_time(gate, now_us, time_at(gate->evidence.offset_ms, now_us));
     note_open(gate, now_us);
@@ -352,6 +366,13 @@ static bool has_waited_alone(const struct fc_gate *gate, uint64_t now_us, int64_
            gap_age_us(gate, now_us) >= fc_earlier(wait_us, FC_CLOCK_DOUBT_US);
 }
 
+bool fc_gate_awaits_peer(const struct fc_gate *gate, uint64_t now_us, uint64_t wall_ms)
+{
+    return gate->config.needs_peer && !gate->is_feed_confirmed &&
+           !(gate->config.signs_alone &&
+             has_waited_alone(gate, now_us, fc_clock_offset_ms(now_us, wall_ms)));
+}
+
 /* Having no peers after a start is no reason for doubt. */
 static bool is_clock_in_doubt(const struct fc_gate *gate, int64_t offset_ms)
 {
@@ -372,12 +393,16 @@ struct fc_gate_verdict fc_gate_check(const struct fc_gate *gate, enum fc_gate_wo
                                       .time_ms = date_ms(gate, now_us, wall_ms)};
     const bool may_sign = !awaits_first_peer(gate, now_us);
     const bool goes_on_alone = may_sign && has_waited_alone(gate, now_us, offset_ms);
+    const bool awaits_peer = fc_gate_awaits_peer(gate, now_us, wall_ms);
     switch (work) {
-    case FC_GATE_COMMAND:
+    case FC_GATE_FORCED:
         verdict.is_allowed = may_sign;
         break;
+    case FC_GATE_COMMAND:
+        verdict.is_allowed = may_sign && !awaits_peer;
+        break;
     case FC_GATE_LOCAL:
-        verdict.is_allowed = verdict.state == FC_GATE_OPEN || goes_on_alone;
+        verdict.is_allowed = (verdict.state == FC_GATE_OPEN || goes_on_alone) && !awaits_peer;
         break;
     case FC_GATE_UNATTENDED:
         verdict.is_allowed = verdict.state == FC_GATE_OPEN;

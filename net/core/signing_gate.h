@@ -8,6 +8,9 @@
  *   confirmed since the last gap has a vote itself.
  * - The node has caught up with two other operators, with the only one, or with one for 30 s.
  *
+ * Commands need less. If the feed may be on another operator's node, they wait until the node has
+ * caught up with one such node since its start.
+ *
  * The gate is plain data, so other threads can check a copy. */
 #ifndef FC_NET_CORE_SIGNING_GATE_H
 #define FC_NET_CORE_SIGNING_GATE_H
@@ -22,9 +25,10 @@ enum {
 };
 
 enum fc_gate_work {
-    FC_GATE_COMMAND, /* a command or an HTTP write: somebody is there to read a warning */
+    FC_GATE_FORCED,  /* a command whose user accepts that no peer has confirmed the feed */
+    FC_GATE_COMMAND, /* any other, or an HTTP write: somebody is there to read a warning */
     /* Unattended work that serves this node's readers, such as a harvest. It goes on once the gate
-     * has been closed for `alone_after_us`. */
+     * has been closed for `alone_after_us`, unless it awaits a peer. */
     FC_GATE_LOCAL,
     FC_GATE_UNATTENDED, /* heartbeats, checkpoints, pins and expiry: they need an open gate */
     /* Dating something without signing a head, as in a receipt or the change log. It waits only
@@ -53,6 +57,8 @@ struct fc_gate_verdict {
 struct fc_gate_config {
     uint64_t alone_after_us; /* UINT64_MAX: never */
     bool expects_peers;      /* it knows of other nodes that run or have run */
+    bool needs_peer;         /* its feeds may be on another operator's node */
+    bool signs_alone;        /* `alone_after_us` ends the wait for that peer too */
 };
 
 /* Who has confirmed the clock. The numbers are saved in a file. */
@@ -70,12 +76,13 @@ struct fc_gate_memory {
     bool has_waited;       /* the owner's confirmation stands in for `alone_after_us` */
 };
 
-/* A zeroed gate is that of a stopped node, and allows everything. Times called "offset" are
+/* A zeroed gate is that of a stopped node, and objects to nothing. Times called "offset" are
  * relative to the monotonic clock (clock_skew.h). */
 struct fc_gate {
     struct fc_gate_config config;
     uint64_t started_us;
     bool is_running;
+    bool is_feed_confirmed; /* since the start, by a peer or the owner */
 
     /* What has been learnt since the start or the last jump. */
     struct fc_gate_evidence {
@@ -120,6 +127,13 @@ void fc_gate_update(struct fc_gate *gate, struct fc_core *core, uint64_t now_us,
 /* Pass both clocks as they are now: a jump closes the gate even before the next update. */
 struct fc_gate_verdict fc_gate_check(const struct fc_gate *gate, enum fc_gate_work work,
                                      uint64_t now_us, uint64_t wall_ms);
+
+/* Whether nothing is signed unless it is forced, because no peer has confirmed the feeds. */
+bool fc_gate_awaits_peer(const struct fc_gate *gate, uint64_t now_us, uint64_t wall_ms);
+
+/* Whether a node of another current member has run. This node can only know that from an exchange,
+ * so that node may have its feeds. */
+bool fc_gate_has_other_operator(const struct fc_ledger *ledger, const struct fc_key *node_key);
 
 /* For how long the gate has been closed, in this process and earlier ones. */
 uint64_t fc_gate_closed_us(const struct fc_gate *gate, uint64_t now_us);

@@ -8,7 +8,7 @@
 #include "node/control/cli/mistyped_option.h"
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
-#include "node/ingest/publish/orphaned_sizes.h"
+#include "node/ingest/publish/batch.h"
 
 struct input {
     struct fc_publisher_options key;
@@ -16,17 +16,21 @@ struct input {
     enum fc_status status; /* 0: delete */
     char **keys;
     int key_count;
-    bool force;
+    struct fc_force force;
+    bool with_sizes;
 };
 
 static const struct fc_option delete_options[] = {
     FC_PUBLISHER_OPTIONS,
-    {"force", 0, NULL, "Delete an entry even if it holds a group or a reading key", FC_FLAG(force)},
+    FC_FORCE_OPTION("Accept these hazards. Without names: delete an entry even if it holds a group "
+                    "or a reading key"),
+    FC_WITH_SIZES_OPTION("Delete a service together with its sizes"),
     FC_ARGUMENTS(keys, key_count, "missing argument: the keys of the entries"),
     {0}};
 
 static const struct fc_option status_options[] = {
     FC_PUBLISHER_OPTIONS,
+    FC_FORCE_OPTION("Accept these hazards"),
     FC_ARGUMENT(status_name, NULL),
     FC_ARGUMENTS(keys, key_count, "missing argument: the keys of the entries"),
     {0}};
@@ -56,28 +60,15 @@ static enum fc_err note_restricted(void *ctx, const struct fc_own_offer *offer)
 struct work {
     struct fc_cli *cli;
     struct fc_publisher publisher;
-    struct fc_op *ops;
-    uint32_t count;
+    struct fc_batch *batch;
     uint64_t changed, unchanged, missing;
     struct fc_json *json; /* of what was missing, an open array; or NULL */
 };
 
-static bool repeated(const struct work *work, const struct fc_hash *key_hash)
+static void tell_hold(void *ctx, const struct fc_plan_finding *found)
 {
-    for (uint32_t i = 0; i < work->count; i++) {
-        if (fc_hash_eq(&work->ops[i].key_hash, key_hash)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static enum fc_err flush(struct work *work)
-{
-    enum fc_err err =
-        fc_publisher_send_all(&work->publisher, work->ops, work->count, &work->changed);
-    work->count = 0;
-    return err;
+    const struct work *work = ctx;
+    fc_cli_warn(work->cli, "%s: %s", found->finding.key, found->finding.problem.message);
 }
 
 /* The status of a public entry or a restricted offer. */
@@ -97,10 +88,6 @@ static enum fc_err find_status(const struct fc_publisher *publisher, struct fc_s
 static enum fc_err add(struct work *work, const struct input *input, const char *text)
 {
     struct fc_span key = fc_span_str(text);
-    struct fc_op op = {.kind = input->status ? FC_OP_STATUS : FC_OP_DELETE,
-                       .key = key,
-                       .key_hash = fc_key_hash(key),
-                       .status = input->status};
     enum fc_status held = 0;
     enum fc_err err = find_status(&work->publisher, key, &held);
     if (err == FC_E_MISSING) {
@@ -113,15 +100,14 @@ static enum fc_err add(struct work *work, const struct input *input, const char 
         }
         return FC_OK;
     }
-    if (err != FC_OK || repeated(work, &op.key_hash)) {
+    if (err != FC_OK) {
         return err;
     }
     if (input->status && held == input->status) {
         work->unchanged++;
         return FC_OK;
     }
-    work->ops[work->count++] = op;
-    return work->count == work->publisher.ops_max ? flush(work) : FC_OK;
+    return fc_batch_add_key(work->batch, text, input->status);
 }
 
 static enum fc_exit report(struct work *work, const struct input *input, enum fc_err err)
@@ -137,6 +123,7 @@ static enum fc_exit report(struct work *work, const struct input *input, enum fc
         fc_json_uint(work->json, done, work->changed);
         fc_json_uint(work->json, "unchanged", work->unchanged);
         fc_json_text(work->json, "version", version[0] ? version : NULL);
+        fc_change_review_json(work->json, &work->publisher.review);
         fc_json_end(work->json);
         enum fc_exit status = fc_cli_print_json(cli, work->json);
         if (status != FC_EXIT_OK) {
@@ -149,6 +136,9 @@ static enum fc_exit report(struct work *work, const struct input *input, enum fc
     }
     if (err != FC_OK) {
         return fc_client_fail(cli, work->publisher.client, err, "stopped");
+    }
+    if (work->publisher.review.holds) {
+        return FC_EXIT_PARTLY;
     }
     if (work->missing) {
         return work->changed + work->unchanged ? FC_EXIT_PARTLY : FC_EXIT_MISSING;
@@ -166,9 +156,14 @@ static enum fc_exit work_on(struct work *work, const struct input *input)
             return fc_mistyped_option_refuse(cli, input->keys[i], "entry");
         }
     }
-    work->ops = calloc(work->publisher.ops_max, sizeof *work->ops);
-    if (!work->ops) {
-        return fc_cli_fail(cli, FC_E_NOMEM, "cannot start");
+    const struct fc_batch_config config = {.ops_max = work->publisher.ops_max,
+                                           .publisher = &work->publisher,
+                                           .ctx = work,
+                                           .hold = tell_hold,
+                                           .review.input = FC_PLAN_DELETIONS};
+    enum fc_err err = fc_batch_create(&config, &work->batch);
+    if (err != FC_OK) {
+        return fc_client_fail(cli, work->publisher.client, err, "cannot start");
     }
     if (cli->json) {
         work->json = fc_json_create();
@@ -176,17 +171,14 @@ static enum fc_exit work_on(struct work *work, const struct input *input)
         fc_json_hash(work->json, "participant", &work->publisher.participant);
         fc_json_array(work->json, "missing");
     }
-    if (!input->status) {
-        fc_orphaned_sizes_warn(&work->publisher, input->keys, (size_t)input->key_count);
-    }
-    enum fc_err err = FC_OK;
     for (int i = 0; i < input->key_count && err == FC_OK; i++) {
         err = add(work, input, input->keys[i]);
     }
     if (err == FC_OK) {
-        err = flush(work);
+        err = fc_batch_flush(work->batch);
     }
-    free(work->ops);
+    work->changed = fc_batch_counts(work->batch).without_document;
+    fc_batch_destroy(work->batch);
     return report(work, input, err);
 }
 
@@ -194,10 +186,13 @@ static enum fc_exit change(struct fc_cli *cli, struct fc_client *client, void *f
 {
     const struct input *input = from;
     struct work work = {.cli = cli};
+    cli->accepts_unconfirmed = fc_force_has_unconfirmed(&input->force);
     if (fc_publisher_open(cli, client, &input->key, &work.publisher) != FC_OK) {
         return cli->status;
     }
-    work.publisher.forces = input->force;
+    work.publisher.forces = input->force.is_plain && !input->status;
+    work.publisher.review.accepted = input->force.named;
+    work.publisher.review.with_sizes = input->with_sizes;
     enum fc_exit status = work_on(&work, input);
     fc_publisher_close(&work.publisher);
     return status;

@@ -5,7 +5,6 @@
 
 #include "node/cmd/catalogue/export/export_sheet.h"
 #include "node/cmd/catalogue/ingest/import_report.h"
-#include "node/cmd/catalogue/ingest/price_question.h"
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/cmd/catalogue/ingest/rules_check.h"
 #include "node/cmd/catalogue/ingest/saved_list.h"
@@ -20,7 +19,6 @@
 #include "node/formats/table/workbook.h"
 #include "node/ingest/import/dkan_keys.h"
 #include "node/ingest/import/unnamed_keys.h"
-#include "node/ingest/publish/existing_entries.h"
 #include "node/state/home/restored.h"
 #include "store/model/document/text.h"
 #include "store/util/config/quantity.h"
@@ -36,10 +34,11 @@ struct input {
     int path_count;
     char *columns[COLUMNS_MAX];
     uint32_t column_count;
-    const char *format, *base, *prefix, *limit;
+    const char *format, *base, *prefix, *max_delete;
     struct fc_file_format file_format;
-    bool keep, dry_run, limited, percent, strict;
-    uint64_t deletes_max;
+    bool keep, dry_run, strict, with_sizes;
+    struct fc_deletion_limit limit;
+    struct fc_force force;
     bool template;
     const char *dates, *decimal;
     struct fc_sheet_options sheet;
@@ -52,11 +51,11 @@ struct work {
     struct fc_publisher publisher;
     struct fc_catalogue catalogue;
     struct fc_import_report report;
-    struct fc_price_question price_question;
     struct fc_spill_text *sheet_texts; /* of the files, if they are spreadsheets */
     struct fc_sheet_file *sheets;
     size_t sheet_count;
     struct fc_saved_list saved; /* if the files are a price list */
+    bool edits_restricted; /* see struct fc_harvest */
     bool has_text; /* one of the files is not empty */
 };
 
@@ -74,19 +73,17 @@ static const struct fc_option options[] = {
      FC_TEXT(prefix)},
     {"keep", 0, NULL, "Keep entries that are no longer in the catalogue", FC_FLAG(keep)},
     {"max-delete", 0, "N|N%",
-     "Allow this many deletions, and abort if there are more (default: 10 entries or 10% of this "
-     "catalogue, whichever is more, but never all of it). If you give this option, entries of "
-     "other catalogues are deleted too, unless --prefix excludes them",
-     FC_TEXT(limit)},
+     "Allow this many deletions, and change nothing if there are more (default: 10 entries or 10% "
+     "of this catalogue, whichever is more, but at most half of it)",
+     FC_TEXT(max_delete)},
     {"strict", 0, NULL,
-     "Reject the catalogue if any value would have to be repaired or omitted, or any entry does "
-     "not conform to the federation's rules. Also hold back offers with suspicious prices",
+     "Change nothing if anything is held, would have to be repaired or omitted, or does not "
+     "conform to the federation's rules",
      FC_FLAG(strict)},
     {"dry-run", 0, NULL, "Only show what would be done", FC_FLAG(dry_run)},
-    {"force", 0, NULL,
-     "Import the rows of an exported spreadsheet even if their offers were changed or deleted "
-     "after the export. Also allow a price list to replace the entries of another price list",
-     FC_FLAG(sheet.force)},
+    FC_FORCE_OPTION("Accept these hazards. Without names: conflict for a spreadsheet, and replaces "
+                    "and loses for a price list"),
+    FC_WITH_SIZES_OPTION("Let a service that is deleted or restricted take its sizes along"),
     {"template", 0, NULL, "Write an empty spreadsheet to FILE (.csv or .xlsx) instead of importing",
      FC_FLAG(template)},
     {"language", 0, "TAG", "Language of a spreadsheet's text, or of the template's headings",
@@ -156,9 +153,9 @@ static void check(struct argp_state *state)
         argp_error(state, "--from must be an http or https URL without a password");
     if (input->list.map && input->format)
         argp_error(state, "--map and --format are mutually exclusive");
-    input->limited = input->limit != NULL;
-    if (input->limit &&
-        fc_number_share(input->limit, &input->deletes_max, &input->percent) != FC_OK)
+    input->limit.is_given = input->max_delete != NULL;
+    if (input->max_delete &&
+        fc_number_share(input->max_delete, &input->limit.max, &input->limit.is_percent) != FC_OK)
         argp_error(state, "--max-delete must be a number of entries or a percentage such as 20%%");
 }
 
@@ -315,38 +312,22 @@ static void keep_fault(void *ctx, const char *place, const char *text)
 static enum fc_exit report(struct work *work, enum fc_err err)
 {
     struct fc_cli *cli = work->cli;
-    const struct fc_harvest_counts *counts = &work->report.counts;
     fc_report_end(&work->publisher.reporter);
-    if (err == FC_E_DENIED && work->report.deleted.count > 0 &&
-        counts->fresh + counts->changed + counts->unchanged + counts->failed == 0) {
-        fc_import_report_refusal(cli, &work->report);
-        return FC_EXIT_REFUSED;
-    }
     enum fc_exit status = fc_import_report_print(cli, &work->report);
     return err == FC_OK ? status : fc_client_fail(cli, work->publisher.client, err, "stopped");
 }
 
-/* A file without entries is a success only if it is empty, or serves to delete entries. */
+/* A file without entries is a success only if it is empty and follows no import, or serves to delete
+ * entries. */
 static enum fc_exit explain_nothing(struct work *work, const struct input *input,
                                     enum fc_exit status)
 {
     char cause[400];
-    bool fails = status != FC_EXIT_REFUSED && work->has_text && work->report.counts.deleted == 0;
+    bool fails = !work->publisher.review.holds && work->report.counts.deleted == 0 &&
+                 (work->has_text || work->report.unattributed.count > 0);
     (fails ? fc_cli_warn : fc_cli_note)(work->cli, "%s: %s", input->paths[0],
                                         fc_no_entries_explain(&work->catalogue, cause, sizeof cause));
     return fails && status == FC_EXIT_OK ? FC_EXIT_USAGE : status;
-}
-
-static enum fc_err refuse_if_listed(void *ctx, const struct fc_message_entry *entry)
-{
-    struct work *work = ctx;
-    char key[FC_KEY_BYTES_MAX + 1];
-    (void)snprintf(key, sizeof key, "%.*s", (int)entry->entry.key.len,
-                   (const char *)entry->entry.key.data);
-    if (!fc_dcat_has(work->catalogue.rdf, key))
-        return FC_OK;
-    work->cli->status = fc_audience_refuse_unspecified(work->cli, key);
-    return FC_E_KNOWN;
 }
 
 static enum fc_exit keep_dkan_keys(struct work *work)
@@ -366,39 +347,28 @@ static enum fc_exit set_audience(struct work *work, const struct input *input)
     if (input->audience.group || input->audience.is_public || work->sheets)
         return fc_audience_apply(cli, &work->publisher, &input->audience);
     work->publisher.audience.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW;
-    enum fc_err err = fc_held_for_others(&work->publisher, refuse_if_listed, work);
-    if (err == FC_E_KNOWN)
-        return cli->status;
     char key[FC_DCAT_UNNAMED_BYTES];
     const struct fc_harvest everything = {.publisher = &work->publisher};
-    if (err == FC_OK)
-        err = fc_unnamed_find_restricted(&everything, &work->catalogue, key);
-    if (err == FC_OK && key[0])
-        return fc_audience_refuse_unspecified(cli, key);
+    enum fc_err err = fc_unnamed_find_restricted(&everything, &work->catalogue, key);
+    work->edits_restricted = err == FC_OK && key[0];
     return err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, work->publisher.client, err, "stopped");
 }
 
-/* A row may edit a published entry, so the rules can be checked only once the feed is known. */
-static enum fc_exit import_sheets(struct work *work, const struct input *input,
-                                  const struct fc_harvest *harvest)
+static void set_review(struct work *work, const struct input *input)
 {
-    const struct fc_sheet_import sheets = {.plan = harvest,
-                                           .options = input->sheet,
-                                           .strict = input->strict,
-                                           .files = work->sheets,
-                                           .count = work->sheet_count};
-    const struct fc_import_content content = {.sheets = &sheets};
-    const enum fc_exit status =
-        fc_import_check_conformity(work->cli, work->publisher.client, &content, input->strict);
-    if (status != FC_EXIT_OK)
-        return status;
-    return fc_sheet_import_print(work->cli, sheets);
+    struct fc_change_review *review = &work->publisher.review;
+    fc_hazards plain = work->sheets ? FC_HAZARD_CONFLICT : 0;
+    if (work->saved.path)
+        plain = FC_HAZARD_REPLACES | FC_HAZARD_LOSES;
+    review->accepted = fc_force_accepted(&input->force, plain);
+    review->with_sizes = input->with_sizes;
+    review->is_strict = input->strict;
 }
 
 static enum fc_exit bring_in(struct work *work, const struct input *input)
 {
     /* Records in other formats do not show that they are a whole catalogue, or which one. */
-    bool only_adds = work->catalogue.converted && !input->limited;
+    bool only_adds = work->catalogue.converted && !input->limit.is_given;
     struct fc_harvest harvest = {
         .publisher = &work->publisher,
         .prefix = input->prefix,
@@ -407,18 +377,22 @@ static enum fc_exit bring_in(struct work *work, const struct input *input)
         .keep = input->keep || only_adds || fc_catalogue_has_gaps(&work->catalogue),
         .part = work->catalogue.pages.part,
         .dry_run = input->dry_run,
-        .limited = input->limited,
-        .deletes_max = input->deletes_max,
-        .percent = input->percent,
+        .limit = input->limit,
+        .input = work->catalogue.has_rows ? FC_PLAN_ROWS : FC_PLAN_CATALOGUE,
+        .findings = &work->catalogue.findings,
+        .edits_restricted = work->edits_restricted,
         .ctx = work,
         .fault = keep_fault,
     };
-    work->publisher.review.holds = input->strict;
-    fc_price_question_attach(&work->price_question, work->cli, &work->publisher);
+    const struct fc_sheet_import sheets = {.plan = &harvest,
+                                           .options = input->sheet,
+                                           .files = work->sheets,
+                                           .count = work->sheet_count};
+    set_review(work, input);
     if (work->saved.path)
-        return fc_saved_list_import(work->cli, &work->saved, harvest, &input->audience, input->sheet.force);
+        return fc_saved_list_import(work->cli, &work->saved, harvest, &input->audience);
     if (work->sheets)
-        return import_sheets(work, input, &harvest);
+        return fc_sheet_import_print(work->cli, sheets);
     work->report.publisher = &work->publisher;
     work->report.catalogue = &work->catalogue;
     work->report.name = input->paths[0];
@@ -468,6 +442,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         status = cli->status;
     work.catalogue.contexts.folder = folder;
     work.catalogue.strict = input.strict;
+    work.catalogue.is_reviewed = true;
     work.catalogue.audience_stated = fc_audience_is_set(&input.audience);
     work.saved.list.settings = (struct fc_list_settings){.base = input.sheet.base, .url = input.from};
     if (status == FC_EXIT_OK)
@@ -481,6 +456,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     if (status == FC_EXIT_OK && !work.sheets)
         status = fc_import_check_conformity(cli, client, &content, input.strict);
     if (status == FC_EXIT_OK) {
+        cli->accepts_unconfirmed = fc_force_has_unconfirmed(&input.force);
+        input.key.signs_nothing = input.dry_run;
         if (fc_publisher_open(cli, client, &input.key, &work.publisher) == FC_OK) {
             status = input.dry_run ? FC_EXIT_OK : check_feed_is_current(&work);
             status = status == FC_EXIT_OK ? keep_dkan_keys(&work) : status;
@@ -526,11 +503,11 @@ const struct fc_command fc_command_import = {
             "spreadsheets and converted formats, that happens only if you give --max-delete. If "
             "pages of the catalogue are missing, nothing is deleted. With --for, only the entries "
             "of that group are compared and deleted.\n\n"
-            "Entries that came from other catalogues or sources are listed and kept. If you give "
-            "--max-delete, they are deleted too. With --prefix, an entry from any earlier import "
-            "counts as this catalogue's if, and only if, its key has that prefix. Entries that "
-            "were published in other ways are left alone. A spreadsheet deletes only entries that "
-            "came from spreadsheets, and a DCAT catalogue leaves those alone.",
+            "Entries that came from other catalogues, sheets or sources are kept. With --prefix, an "
+            "entry from any earlier import counts as this catalogue's if, and only if, its key has "
+            "that prefix. Entries that were published in other ways are left alone.\n\n"
+            "A doubtful change, such as a price that falls to a tenth, is held, and the rest is "
+            "published. The message names the option that accepts it, and the exit status is 3.",
     .example = "curl -s https://data.example/catalog.rdf | fedcat import --format rdfxml -",
     .options = options,
     .check = check,

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
+#include "node/control/cli/confirmation.h"
 #include "node/control/cli/bundle.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/mistyped_option.h"
@@ -11,6 +12,7 @@
 #include "node/control/cli/passphrase.h"
 #include "node/control/render/show.h"
 #include "node/formats/input/documents.h"
+#include "node/ingest/import/harvest_keys.h"
 #include "node/ingest/publish/batch.h"
 #include "store/util/os/file.h"
 
@@ -18,7 +20,8 @@ struct input {
     const char *participant, *out, *file;
     const char *deletes[256];
     uint32_t delete_count;
-    bool ndjson, is_public;
+    bool ndjson, is_public, with_sizes;
+    struct fc_force force;
     char **paths;
     int path_count;
     struct fc_publisher_options key;
@@ -32,6 +35,8 @@ static const struct fc_option prepare_options[] = {
     {"ndjson", 'n', NULL, "Read every file as one document per line", FC_FLAG(ndjson)},
     {"public", 0, NULL, "Make the offers public, even those that may currently be restricted",
      FC_FLAG(is_public)},
+    FC_FORCE_OPTION("Accept these hazards"),
+    FC_WITH_SIZES_OPTION("Delete a service together with its sizes"),
     FC_ARGUMENTS(paths, path_count, NULL),
     {0}};
 
@@ -50,7 +55,8 @@ struct work {
     struct fc_cli *cli;
     struct fc_client *client;
     const struct input *input;
-    struct fc_hash participant;
+    struct fc_publisher publisher; /* without a key: it only serves the review */
+    struct fc_harvest_names deletions; /* that the review has released */
     struct fc_batch *batch;
     bool prepared;
     uint64_t faults;
@@ -108,27 +114,28 @@ static enum fc_err prepare(void *ctx, const struct fc_op *ops, uint32_t op_count
     const struct input *input = work->input;
     struct fc_buf arguments = {0};
     struct fc_unpack in;
-    if (work->prepared || op_count + input->delete_count > FC_OPS_MAX) {
+    if (work->prepared || op_count + work->deletions.count > FC_OPS_MAX) {
         return FC_E_BOUND;
     }
-    struct fc_op *all = calloc(op_count + input->delete_count + 1, sizeof *all);
+    struct fc_op *all = calloc(op_count + work->deletions.count + 1, sizeof *all);
     if (!all) {
         return FC_E_NOMEM;
     }
     struct fc_write write = {
         .asker = FC_ASKER_OWNER,
-        .participant = work->participant,
+        .participant = work->publisher.participant,
         .audience = {.is_public = input->is_public, .otherwise = FC_AUDIENCE_PUBLIC_IF_NEW},
         .ops = all,
         .contents = contents,
         .content_count = content_count,
+        .accepts_unconfirmed = work->cli->accepts_unconfirmed,
         .prepares = true};
     for (uint32_t i = 0; i < op_count; i++) {
         all[write.op_count++] = ops[i];
     }
-    for (uint32_t i = 0; i < input->delete_count; i++) {
+    for (uint32_t i = 0; i < work->deletions.count; i++) {
         all[write.op_count++] =
-            (struct fc_op){.kind = FC_OP_DELETE, .key = fc_span_str(input->deletes[i])};
+            (struct fc_op){.kind = FC_OP_DELETE, .key = fc_span_str(work->deletions.list[i])};
     }
     const enum fc_verb verb = fc_write_pack(&write, &arguments);
     free(all);
@@ -140,38 +147,85 @@ static enum fc_err prepare(void *ctx, const struct fc_op *ops, uint32_t op_count
     return err == FC_E_KNOWN ? FC_OK : err;
 }
 
+static enum fc_err keep_deletion(void *names, const struct fc_change *change)
+{
+    return fc_harvest_names_add(names, fc_span_str(change->key));
+}
+
+static enum fc_err review_deletions(struct work *work, struct fc_batch_config config)
+{
+    struct fc_batch *batch = NULL;
+    config.review.input = FC_PLAN_DELETIONS;
+    config.is_dry_run = true;
+    enum fc_err err = fc_batch_create(&config, &batch);
+    for (uint32_t i = 0; i < work->input->delete_count && err == FC_OK; i++) {
+        err = fc_batch_add_key(batch, work->input->deletes[i], 0);
+    }
+    if (err == FC_OK) {
+        err = fc_batch_flush(batch);
+    }
+    if (err == FC_OK) {
+        err = fc_batch_each_deleted(batch, keep_deletion, &work->deletions);
+    }
+    fc_batch_destroy(batch);
+    return err;
+}
+
 static enum fc_exit prepare_all(struct fc_cli *cli, struct fc_client *client, void *from)
 {
     const struct input *input = from;
     struct work work = {.cli = cli, .client = client, .input = input};
-    struct fc_batch_config config = {
-        .ops_max = FC_OPS_MAX, .ctx = &work, .send = prepare, .explain = explain, .fault = fault};
+    work.publisher = (struct fc_publisher){
+        .client = client,
+        .reporter = fc_cli_reporter(cli),
+        .audience.is_public = input->is_public,
+        .review = {.accepted = input->force.named, .with_sizes = input->with_sizes}};
+    work.publisher.reporter.wants_notes = false;
+    struct fc_batch_config config = {.ops_max = FC_OPS_MAX,
+                                     .publisher = &work.publisher,
+                                     .ctx = &work,
+                                     .send = prepare,
+                                     .explain = explain,
+                                     .fault = fault};
     struct fc_documents documents = {
         .ndjson = input->ndjson, .ctx = &work, .each = add, .fault = fault};
     if (fc_mistyped_option_check_paths(cli, input->paths, input->path_count) != FC_EXIT_OK) {
         return FC_EXIT_USAGE;
     }
-    if (fc_client_find_participant(cli, client, input->participant, &work.participant) != FC_OK) {
+    if (fc_client_find_participant(cli, client, input->participant, &work.publisher.participant) != FC_OK) {
+        return cli->status;
+    }
+    cli->accepts_unconfirmed = fc_force_has_unconfirmed(&input->force);
+    if (fc_confirm_feeds(cli, client) != FC_OK) {
         return cli->status;
     }
     uint64_t skipped = 0;
     uint32_t changed = 0;
-    enum fc_err err = fc_batch_create(&config, &work.batch);
+    enum fc_err err = review_deletions(&work, config);
+    if (err == FC_OK) {
+        err = fc_batch_create(&config, &work.batch);
+    }
     for (int i = 0; i < input->path_count && err == FC_OK; i++) {
         err = fc_documents_read(&documents, input->paths[i], &skipped);
     }
     if (err == FC_OK) {
-        err = input->path_count ? fc_batch_flush(work.batch)
-                                : prepare(&work, NULL, 0, NULL, 0, &changed);
+        err = fc_batch_flush(work.batch);
     }
+    if (err == FC_OK && !work.prepared && work.deletions.count > 0) {
+        err = prepare(&work, NULL, 0, NULL, 0, &changed);
+    }
+    const bool has_held = work.publisher.review.holds;
     fc_batch_destroy(work.batch);
+    fc_harvest_names_finish(&work.deletions);
+    fc_label_warnings_report(&work.publisher);
+    fc_change_review_finish(&work.publisher.review);
     if (err != FC_OK) {
         return fc_client_fail(cli, client, err, "prepare");
     }
     if (!work.prepared) {
         fc_cli_note(cli, "nothing to sign%s",
                     work.faults ? "" : ": the feed already contains all of this");
-        return work.faults ? FC_EXIT_USAGE : FC_EXIT_OK;
+        return has_held ? FC_EXIT_PARTLY : work.faults ? FC_EXIT_USAGE : FC_EXIT_OK;
     }
     fc_cli_note(cli,
                 "%s: sign it on the machine with the key (fedcat sign), then run fedcat review",

@@ -12,22 +12,26 @@
 #include "node/formats/input/documents.h"
 #include "node/formats/restricted/exported.h"
 #include "node/ingest/publish/batch.h"
-#include "node/ingest/publish/existing_entries.h"
 #include "node/os/clock.h"
 #include "store/core/record/part.h"
 
 struct input {
     struct fc_publisher_options key;
     struct fc_audience audience;
-    bool ndjson, strict;
+    bool ndjson, strict, with_sizes;
+    struct fc_force force;
     char **paths;
     int path_count;
 };
 
 static const struct fc_option options[] = {
     {"ndjson", 'n', NULL, "Read every file as one document per line", FC_FLAG(ndjson)},
-    {"strict", 0, NULL, "Refuse documents that do not conform to the federation's rules",
+    {"strict", 0, NULL,
+     "Publish nothing if a document is held, is invalid, or does not conform to the federation's "
+     "rules",
      FC_FLAG(strict)},
+    FC_FORCE_OPTION("Accept these hazards"),
+    FC_WITH_SIZES_OPTION("Let a service that is restricted take its sizes along"),
     FC_AUDIENCE_OPTIONS,
     FC_PUBLISHER_OPTIONS,
     FC_ARGUMENTS(paths, path_count,
@@ -52,7 +56,7 @@ struct work {
     uint64_t skipped;
     uint64_t of_other_groups; /* exported offers that --for leaves out */
     uint64_t started_us;
-    bool lacks_audience; /* the input has a restricted offer, and neither --for nor --public */
+    bool lacks_audience; /* the input has an exported restricted offer, and neither --for nor --public */
 };
 
 static void keep_fault(void *ctx, const char *place, const char *text)
@@ -140,6 +144,7 @@ static void print_json(struct work *work, struct fc_json *json)
     fc_json_time(json, "held_back_until", fc_publisher_held_until(&work->publisher));
     fc_group_members_keyless_json(json, work->publisher.keyless_members);
     fc_faults_json(json, &work->faults, "place");
+    fc_change_review_json(json, &work->publisher.review);
     fc_json_end(json);
 }
 
@@ -187,35 +192,18 @@ static enum fc_exit report(struct work *work, enum fc_err err)
     fc_named_contexts_tell(&work->contexts, cli, work->publisher.client,
                            &work->publisher.participant);
     fc_conformity_warn(&work->conformity);
+    if (work->publisher.review.has_stopped)
+        fc_cli_warn(cli, "nothing was published; fix the input or omit --strict");
+    if (work->publisher.review.holds)
+        return FC_EXIT_PARTLY;
     if (counts.failed > 0) {
         bool refused = work->conformity.strict && work->conformity.failed > 0;
-        return counts.published + counts.unchanged > 0 ? FC_EXIT_PARTLY
+        bool partly = counts.published + counts.unchanged > 0 && !work->publisher.review.has_stopped;
+        return partly                                   ? FC_EXIT_PARTLY
                : refused                               ? FC_EXIT_REFUSED
                                                        : FC_EXIT_USAGE;
     }
     return status;
-}
-
-static enum fc_err stop_at_first(void *ctx, const struct fc_message_entry *entry)
-{
-    (void)ctx, (void)entry;
-    return FC_E_KNOWN;
-}
-
-static enum fc_err refuse_if_read(void *ctx, const struct fc_message_entry *entry)
-{
-    struct work *work = ctx;
-    const struct fc_hash key_hash = fc_key_hash(entry->entry.key);
-    const char *place = fc_batch_place(work->batch, &key_hash);
-    if (!place)
-        return FC_OK;
-    fc_progress_end(&work->progress);
-    fc_cli_warn(work->cli,
-                "%s is a restricted offer, so nothing was published: add --for GROUP, or --public "
-                "to publish all of this input to everyone",
-                place);
-    work->lacks_audience = true;
-    return FC_E_DENIED;
 }
 
 static enum fc_exit publish(struct fc_cli *cli, const struct input *input, struct work *work)
@@ -231,19 +219,12 @@ static enum fc_exit publish(struct fc_cli *cli, const struct input *input, struc
         .ndjson = input->ndjson, .ctx = work, .each = add, .fault = file_fault};
     enum fc_err err = fc_batch_create(&config, &work->batch);
     if (err != FC_OK)
-        return fc_cli_fail(cli, err, "cannot start");
-    /* If --for was forgotten, the input's new offers must not become public either, so all of it is
-     * read and checked before the first delta is signed. */
-    bool checks = !fc_audience_is_set(&input->audience) &&
-                  fc_held_for_others(&work->publisher, stop_at_first, NULL) != FC_OK;
-    if (checks)
-        fc_batch_defer(work->batch);
+        return fc_client_fail(cli, work->publisher.client, err, "cannot start");
     fc_progress_start(&work->progress, cli, "documents read:");
     work->started_us = fc_clock_mono_us();
     for (int i = 0; i < input->path_count && err == FC_OK; i++)
         err = fc_documents_read(&documents, input->paths[i], &work->skipped);
-    if (checks && err == FC_OK)
-        err = fc_held_for_others(&work->publisher, refuse_if_read, work);
+    fc_progress_end(&work->progress);
     err = fc_batch_end(work->batch, err);
     enum fc_exit status = work->lacks_audience ? FC_EXIT_REFUSED : report(work, err);
     fc_batch_destroy(work->batch);
@@ -258,8 +239,12 @@ static enum fc_exit work_on(struct fc_cli *cli, struct fc_client *client, void *
     struct work work = {.cli = cli};
     if (fc_mistyped_option_check_paths(cli, input->paths, input->path_count) != FC_EXIT_OK)
         return FC_EXIT_USAGE;
+    cli->accepts_unconfirmed = fc_force_has_unconfirmed(&input->force);
     if (fc_publisher_open(cli, client, &input->key, &work.publisher) != FC_OK)
         return cli->status;
+    work.publisher.review.accepted = fc_force_accepted(&input->force, 0);
+    work.publisher.review.with_sizes = input->with_sizes;
+    work.publisher.review.is_strict = input->strict;
     enum fc_exit status = fc_audience_apply(cli, &work.publisher, &input->audience);
     if (status == FC_EXIT_OK)
         status = fc_conformity_init(&work.conformity, cli, client, input->strict);

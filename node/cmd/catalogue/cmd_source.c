@@ -20,6 +20,7 @@
 
 #include "node/cmd/catalogue/ingest/list_options.h"
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
+#include "node/cmd/catalogue/ingest/review_options.h"
 #include "node/cmd/catalogue/ingest/source_report.h"
 #include "node/cmd/catalogue/token_options.h"
 #include "node/control/cli/cli.h"
@@ -43,7 +44,7 @@ struct input {
     struct fc_token_options token;
     struct fc_list_options list;
     const char *base;
-    bool force;
+    struct fc_force force;
     /* What the options say of a price list. */
     struct fc_list_settings settings;
     struct fc_list_mapping_file mapping_file;
@@ -77,17 +78,14 @@ static const struct fc_option options[] = {
      FC_FLAG(not_public)},
     {"max-delete", 0, "N|N%",
      "With run: allow deleting this many entries that the source no longer has (default: 10 "
-     "entries or 10%, whichever is more, but never all of them)",
+     "entries or 10%, whichever is more, but at most half of them)",
      FC_TEXT(max_delete)},
     {"anew", 0, nullptr, "With run: fetch everything, even if it has not changed", FC_FLAG(anew)},
     {"take-over", 0, nullptr,
      "With run: replace entries that were published by hand under the source's keys, and bring "
      "back those that were deleted by hand",
      FC_FLAG(take_over)},
-    {"force", 0, nullptr,
-     "With run: accept a price list even if it has suspicious prices, or columns that have become "
-     "empty",
-     FC_FLAG(force)},
+    FC_FORCE_OPTION("With run: accept these hazards. Without names: price and loses"),
     {"scheduled", 0, nullptr, "With run: do not repeat the warnings of an unchanged source",
      FC_FLAG(scheduled)},
     {"unattended", 0, nullptr,
@@ -221,7 +219,8 @@ static enum fc_exit check_key(struct fc_cli *cli, const struct input *input)
  * always exists. */
 static enum fc_exit check_group(struct fc_cli *cli, const struct input *input, const char *as)
 {
-    const struct fc_publisher_options key = {.as = as && as[0] ? as : nullptr};
+    const struct fc_publisher_options key = {.as = as && as[0] ? as : nullptr,
+                                             .signs_nothing = true};
     struct fc_publisher publisher;
     if (!input->group || strcmp(input->group, FC_GROUP_OF_MEMBERS) == 0)
         return FC_EXIT_OK;
@@ -695,18 +694,21 @@ static enum fc_exit run_check(struct fc_cli *cli, const struct input *input)
 static enum fc_exit harvest_one(struct fc_cli *cli, const struct input *input,
                                 struct fc_source *source)
 {
-    struct fc_harvest_options harvest_options = {.dry_run = input->dry_run,
-                                                 .ignore_cache = input->anew || input->max_delete,
-                                                 .scheduled = input->scheduled || input->unattended,
-                                                 .is_unattended = input->unattended,
-                                                 .takes_over = input->take_over,
-                                                 .forces = input->force,
-                                                 .limited = input->max_delete != nullptr};
-    if (input->max_delete && fc_number_share(input->max_delete, &harvest_options.deletes_max,
-                                             &harvest_options.percent) != FC_OK) {
+    struct fc_harvest_options harvest_options = {
+        .dry_run = input->dry_run,
+        .ignore_cache =
+            input->anew || input->max_delete || (input->force.named & FC_HAZARD_DELETES),
+        .scheduled = input->scheduled || input->unattended,
+        .is_unattended = input->unattended,
+        .takes_over = input->take_over,
+        .accepted = fc_force_accepted(&input->force, FC_HAZARD_PRICE | FC_HAZARD_LOSES),
+        .limit.is_given = input->max_delete != nullptr};
+    if (input->max_delete && fc_number_share(input->max_delete, &harvest_options.limit.max,
+                                             &harvest_options.limit.is_percent) != FC_OK) {
         fc_cli_warn(cli, "--max-delete must be a number of entries or a percentage such as 20%%");
         return FC_EXIT_USAGE;
     }
+    cli->accepts_unconfirmed = fc_force_has_unconfirmed(&input->force);
     return fc_source_harvest(cli, source, harvest_options);
 }
 
@@ -828,7 +830,7 @@ static void check(struct argp_state *state)
         argp_error(state, "--map, --base, --service and --max-age are options of \"source add\"");
     if (input->base && !fc_iri_ok(input->base))
         argp_error(state, "--base must be an IRI, such as urn:fedcat:list:my-cloud:");
-    if (input->force && (!is_run || !input->target))
+    if ((input->force.is_plain || input->force.named) && (!is_run || !input->target))
         argp_error(state, "--force is an option of \"source run SOURCE\"");
     /* The subcommands that only read have always accepted --dry-run, and it is true of them. */
     if (input->dry_run && changes_a_source(input->verb))

@@ -1,5 +1,6 @@
 
 #include "node/control/cli/cli.h"
+#include "node/control/cli/confirmation.h"
 #include "node/control/cli/client.h"
 #include "node/control/render/record_text.h"
 #include "node/governance/admission.h"
@@ -23,7 +24,7 @@ static const struct fc_option options[] = {
     {"reason", 0, "TEXT", "Reason for the revocation, visible to everyone", FC_TEXT(reason)},
     {"last-valid", 0, "VERSION",
      "With --freeze: the last valid version as fedcat history shows it, such as 1.42 (default: the "
-     "latest on this node)",
+     "latest on this node, which must be in sync)",
      FC_TEXT(last)},
     FC_GOVERNANCE_OPTIONS,
     FC_ARGUMENT(participant, "missing argument: a participant's id, id prefix or name"),
@@ -75,6 +76,18 @@ static enum fc_exit refuse_unheld(struct fc_cli *cli, const char *wanted, fc_ver
     return FC_EXIT_USAGE;
 }
 
+/* A node that has not caught up would hide all versions that it lacks. */
+static enum fc_exit require_sync(struct fc_cli *cli, struct fc_client *client)
+{
+    const enum fc_err err = fc_confirm_sync(cli, client);
+    if (err != FC_E_AGAIN)
+        return err == FC_OK ? FC_EXIT_OK : cli->status;
+    fc_cli_warn(cli, "this node is not in sync with a peer, so the freeze could hide valid versions. "
+                     "Let it catch up, or name the last valid version with --last-valid (see "
+                     "fedcat history)");
+    return FC_EXIT_PARTLY;
+}
+
 /* Nodes that hold something else go over to the head that is named, so it is if it is known. */
 static enum fc_exit last_valid(struct fc_cli *cli, const struct input *input,
                                const struct fc_hash *participant, struct fc_revocation *revocation)
@@ -94,7 +107,11 @@ static enum fc_exit last_valid(struct fc_cli *cli, const struct input *input,
     }
     if (fc_client_open(cli, &client) != FC_OK)
         return cli->status;
-    enum fc_exit status = FC_EXIT_OK;
+    enum fc_exit status = input->last ? FC_EXIT_OK : require_sync(cli, client);
+    if (status != FC_EXIT_OK) {
+        fc_client_close(client);
+        return status;
+    }
     enum fc_err err = fc_client_participant(client, participant, &held);
     fc_version newest = err == FC_OK ? held.feed.version : 0;
     if (err == FC_OK && input->last && revocation->last_valid > newest) {

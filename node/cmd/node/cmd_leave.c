@@ -25,13 +25,14 @@ struct input {
     struct fc_publisher_options key;
     const char *out, *reason;
     uint64_t wait_ms;
-    bool yes, force;
+    bool yes;
+    struct fc_force force;
 };
 
 static const struct fc_option options[] = {
     {"yes", 'y', nullptr, "Do not ask for confirmation", FC_FLAG(yes)},
-    {"force", 0, nullptr, "Leave even if this cuts off hosted participants or other nodes",
-     FC_FLAG(force)},
+    FC_FORCE_OPTION("Accept the hazard unconfirmed. Without names: leave even if this cuts off "
+                    "hosted participants or other nodes"),
     {"reason", 0, "TEXT", "Reason for the removal, visible to everyone", FC_TEXT(reason)},
     {"wait", 0, "TIME", "How long to wait for a peer at each step (default: 1m)",
      FC_DURATION(wait_ms)},
@@ -113,7 +114,7 @@ static enum fc_exit confirm(struct departure *departure, uint64_t entries)
     struct fc_ask ask;
     size_t nodes = fc_ledger_participant_node_count(departure->ledger, &departure->member.id);
     if (fc_dependants_warn(cli, departure->ledger, &departure->member.id, &departure->this_node) &&
-        !departure->input->force) {
+        !departure->input->force.is_plain) {
         fc_cli_warn(
             cli, "others depend on this node; nothing was changed. To leave anyway, add --force");
         return FC_EXIT_REFUSED;
@@ -344,6 +345,7 @@ static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *ctx)
     enum fc_exit status = fc_governance_text(cli, "--reason", input->reason);
     if (status != FC_EXIT_OK)
         return status;
+    cli->accepts_unconfirmed = fc_force_has_unconfirmed(&input->force);
     if (fc_publisher_open(cli, client, &input->key, &departure.publisher) != FC_OK)
         return cli->status;
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
+#include "node/control/cli/confirmation.h"
 #include "node/governance/takedowns.h"
 #include "node/state/access/privacy_state.h"
 #include "store/core/ledger/numbers.h"
@@ -122,7 +123,8 @@ enum fc_exit fc_section_rule_publish_data(struct fc_cli *cli, struct fc_client *
 {
     static const struct fc_publisher_options operator_key = {};
     struct fc_publisher publisher;
-    if (fc_publisher_open(cli, client, &operator_key, &publisher) != FC_OK)
+    if (fc_confirm_feeds_if_possible(cli, client) != FC_OK ||
+        fc_publisher_open(cli, client, &operator_key, &publisher) != FC_OK)
         return cli->status;
     publisher.audience.is_public = true;
     enum fc_exit status = FC_EXIT_OK;

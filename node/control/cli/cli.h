@@ -37,6 +37,8 @@ struct fc_cli {
     enum fc_exit status;         /* what fc_cli_fail last returned */
     bool only_reads;             /* a store that the command opens is never written to */
     bool changes_sent;           /* the node or its store was asked to change something */
+    bool has_reserved_node;      /* see fc_child_node_reserve */
+    bool accepts_unconfirmed;    /* it signs although no peer has confirmed the feed */
     char cut_off[200];           /* "CAUSE; REMEDY" if the node went away, else empty */
     bool cut_off_untold;         /* no message has included that yet */
 };

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "node/control/cli/child_node.h"
 #include "node/control/restricted/group_check_cache.h"
 #include "node/os/clock.h"
 #include "node/os/socket.h"
@@ -51,6 +52,8 @@ struct fc_client {
     struct fc_hash reader; /* zero: only public entries are read */
     struct fc_private_views *views;
     char text[1025];
+    pid_t child;     /* the node, if it runs only for this client */
+    int reservation; /* of that node; 0: none */
 };
 
 bool fc_journal_error_print(struct fc_cli *cli, enum fc_err err,
@@ -227,6 +230,11 @@ static enum fc_err reach(struct fc_cli *cli, struct fc_lmdb_damage *damage,
     if (read_contexts(cli) != FC_OK)
         return FC_E_NOMEM;
     for (;;) {
+        while (!cli->has_reserved_node && fc_child_node_is_reserved(&cli->home)) {
+            if (fc_clock_mono_us() > until_us)
+                return FC_E_LOCKED;
+            usleep(LOCK_PAUSE_MS * 1000);
+        }
         char *path = fc_home_path(&cli->home, "fedcat.sock");
         enum fc_err err =
             path ? fc_socket_connect_within(path, client->timeout_s, &client->fd) : FC_E_NOMEM;
@@ -318,10 +326,8 @@ struct fc_client *fc_client_try(struct fc_cli *cli)
     return NULL;
 }
 
-void fc_client_close(struct fc_client *client)
+static void disconnect(struct fc_client *client)
 {
-    if (!client)
-        return;
     if (client->fd >= 0)
         close(client->fd);
     fc_group_checks_finish(&client->group_checks);
@@ -331,6 +337,29 @@ void fc_client_close(struct fc_client *client)
     fc_thesaurus_slot_destroy(client->thesaurus);
     fc_buf_finish(&client->request);
     fc_buf_finish(&client->response);
+}
+
+enum fc_err fc_client_start_node(struct fc_client *client)
+{
+    struct fc_cli *cli = client->cli;
+    const int reservation = fc_child_node_reserve(&cli->home);
+    disconnect(client);
+    *client = (struct fc_client){.cli = cli, .fd = -1, .reservation = reservation};
+    cli->has_reserved_node = reservation > 0;
+    (void)fc_child_node_start(cli, &client->child);
+    return reach(cli, &(struct fc_lmdb_damage){.repair = false}, client);
+}
+
+void fc_client_close(struct fc_client *client)
+{
+    if (!client)
+        return;
+    disconnect(client);
+    fc_child_node_stop(&client->child);
+    if (client->reservation > 0) {
+        close(client->reservation);
+        client->cli->has_reserved_node = false;
+    }
     free(client);
 }
 
@@ -663,11 +692,5 @@ enum fc_exit fc_client_fail(struct fc_cli *cli, const struct fc_client *client, 
 
 bool fc_client_node_runs(const struct fc_cli *cli)
 {
-    int fd = -1;
-    char *path = fc_home_path(&cli->home, "fedcat.sock");
-    bool runs = path && fc_socket_connect(path, &fd) == FC_OK;
-    if (runs)
-        close(fd);
-    free(path);
-    return runs;
+    return fc_node_is_running(cli);
 }

@@ -39,6 +39,10 @@ enum fc_exit fc_client_run_command(struct fc_cli *cli, int argc, char **argv); /
  * with a warning if it is of another release. */
 struct fc_client *fc_client_try(struct fc_cli *cli);
 void fc_client_close(struct fc_client *client); /* NULL is fine */
+/* For a client that has the store open: runs the node until the client is closed, and connects to
+ * it. If the node does not start, that is printed, and the store is opened again. After an error,
+ * the client can only be closed. */
+enum fc_err fc_client_start_node(struct fc_client *client);
 bool fc_client_running(const struct fc_client *client);
 /* An opened store's service, to set its progress callback; NULL for a running node. */
 struct fc_service *fc_client_service(struct fc_client *client);

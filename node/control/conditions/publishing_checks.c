@@ -90,6 +90,9 @@ static void check_source(const struct fc_source *source, struct fc_conditions *o
     else if (fc_source_warning(source, text))
         fc_conditions_add(out, FC_CONDITION_SOURCE_NEEDS_DECISION,
                           "%s has a credential but no audience", source->name);
+    else if (source->counts.held > 0 && !source->paused)
+        fc_conditions_add(out, FC_CONDITION_SOURCE_NEEDS_DECISION,
+                          "%s has %" PRIu64 " held changes", source->name, source->counts.held);
     else if (source->counts.kept > 0 && !source->paused)
         fc_conditions_add(out, FC_CONDITION_SOURCE_NEEDS_DECISION,
                           "%s has lost %" PRIu64 " entries, too many to delete unasked",

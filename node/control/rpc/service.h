@@ -132,6 +132,10 @@ enum {
                                                    its offers is attested, LOSSES] */              \
     X(OWN_OFFERS, own_offers, 82, false)        /* as LIST -> [[OWN_OFFER...], more] */            \
     X(OWN_OFFER, own_offer, 83, false)          /* [participant, H(real key)] -> OWN_OFFER */      \
+    X(OWN_ENTRIES, own_entries, 105, false)     /* [participant, H(real key)..., with documents] -> \
+                                                   [[OWN_OFFER or nil...], more] */                \
+    X(LOOKUP, lookup, 106, false)               /* [participant, enum fc_lookup_field, sorted values,    \
+                                                   from] -> [H(key)..., next from or 0] */         \
     X(GROUPS, groups, 84, false)                /* [participant] -> [[name...]] */                 \
     X(GROUP, group, 85, false)                  /* [participant, name] -> [keys, [MEMBER...]]      */\
     X(STALE_GROUPS, stale_groups, 86, false)    /* [] -> [[participant, why, stale]...] */         \

@@ -4,10 +4,14 @@
 
 #include "net/core/offered_heads.h"
 #include "node/control/rpc/call.h"
+#include "node/control/rpc/health.h"
 #include "node/os/clock.h"
+#include "node/state/conditions/board.h"
+#include "node/state/home/restored.h"
+#include "node/state/home/submissions.h"
 #include "store/util/date.h"
 
-enum { REPORT_FIELDS = 8 };
+enum { REPORT_FIELDS = 10 };
 
 struct fc_gate_verdict fc_signing_check(const struct fc_service *service, enum fc_gate_work work)
 {
@@ -19,6 +23,32 @@ uint64_t fc_signing_others_time_ms(const struct fc_service *service, uint64_t wa
     const struct fc_clock_standing clock =
         fc_gate_clock(&service->gate, fc_clock_mono_us(), wall_ms);
     return clock.view == FC_CLOCK_BEHIND && clock.others_ms > wall_ms ? clock.others_ms : wall_ms;
+}
+
+/* A home that submits to hubs asks those instead. */
+bool fc_signing_needs_peer(const struct fc_service *service)
+{
+    return fc_gate_has_other_operator(fc_replica_ledger(service->replica), &service->node_key) &&
+           !fc_restored_accepted(service->home) &&
+           !fc_submissions_read(service->home, &(struct fc_submissions){});
+}
+
+bool fc_signing_awaits_peer(const struct fc_service *service)
+{
+    if (!service->gate.is_running)
+        return fc_signing_needs_peer(service);
+    return fc_gate_awaits_peer(&service->gate, fc_clock_mono_us(), fc_clock_wall_ms());
+}
+
+/* A stopped node that has only joined so far knows of no other node, except from its file. */
+static bool is_in_sync(const struct fc_service *service)
+{
+    if (fc_restored_accepted(service->home))
+        return true;
+    if (service->gate.is_running)
+        return fc_health_is_in_sync(service);
+    return !fc_gate_has_other_operator(fc_replica_ledger(service->replica), &service->node_key) &&
+           !fc_home_has(service->home, "bootstrap.json") && !fc_restored_pending(service->home);
 }
 
 const char *fc_signing_state_name(enum fc_gate_state state)
@@ -81,7 +111,7 @@ const char *fc_signing_warning(const struct fc_service *service, char out[FC_SIG
 {
     const struct fc_gate *gate = &service->gate;
     const uint64_t now_us = fc_clock_mono_us(), wall_ms = fc_clock_wall_ms();
-    const struct fc_gate_verdict verdict = fc_gate_check(gate, FC_GATE_COMMAND, now_us, wall_ms);
+    const struct fc_gate_verdict verdict = fc_gate_check(gate, FC_GATE_FORCED, now_us, wall_ms);
     char reason[FC_SIGNING_TEXT_BYTES], date[FC_DATE_TEXT_BYTES];
     /* One peer's word is enough here, and a node without peers has nobody to conflict with. */
     const bool is_confirmed = !gate->config.expects_peers ||
@@ -122,18 +152,25 @@ enum fc_err fc_signing_admit(const struct fc_service *service, enum fc_gate_work
                              char refusal[FC_SIGNING_TEXT_BYTES])
 {
     char reason[FC_SIGNING_TEXT_BYTES];
-    if (!service->gate.is_running)
-        return FC_OK;
+    if (!service->gate.is_running) {
+        (void)snprintf(refusal, FC_SIGNING_TEXT_BYTES, FC_SIGNING_UNCONFIRMED ": start the node");
+        return work != FC_GATE_FORCED && fc_signing_needs_peer(service) ? FC_E_DENIED : FC_OK;
+    }
     const struct fc_gate_verdict verdict = fc_signing_check(service, work);
     *time_ms = verdict.time_ms;
     if (verdict.is_allowed)
         return check_feed(service->core, participant, refusal);
-    if (work == FC_GATE_COMMAND)
-        (void)snprintf(refusal, FC_SIGNING_TEXT_BYTES,
-                       "the node has just started and is checking with its peers first");
-    else
+    if (work != FC_GATE_COMMAND && work != FC_GATE_FORCED) {
         (void)snprintf(refusal, FC_SIGNING_TEXT_BYTES, "unattended signing is paused: %.280s",
                        fc_signing_reason(service, reason));
+    } else if (fc_signing_check(service, FC_GATE_FORCED).is_allowed) {
+        (void)snprintf(refusal, FC_SIGNING_TEXT_BYTES, FC_SIGNING_UNCONFIRMED);
+        fc_board_post(service->board, FC_CONDITION_SIGNING_PAUSED, "",
+                      fc_signing_reason(service, reason));
+    } else {
+        (void)snprintf(refusal, FC_SIGNING_TEXT_BYTES,
+                       "the node has just started and is checking with its peers first");
+    }
     return FC_E_AGAIN;
 }
 
@@ -148,6 +185,7 @@ enum fc_err fc_service_signing(struct fc_call *call)
     if (err != FC_OK)
         return err;
     if (service->core) {
+        service->gate.config.needs_peer = fc_signing_needs_peer(service);
         fc_gate_update(&service->gate, service->core, fc_clock_mono_us(), fc_clock_wall_ms());
         if (confirms)
             fc_gate_confirm(&service->gate, fc_clock_mono_us());
@@ -157,6 +195,8 @@ enum fc_err fc_service_signing(struct fc_call *call)
     fc_pack_array(&call->body, REPORT_FIELDS);
     fc_pack_uint(&call->body, verdict.state);
     fc_pack_uint(&call->body, verdict.is_allowed);
+    fc_pack_uint(&call->body, fc_signing_awaits_peer(service));
+    fc_pack_uint(&call->body, is_in_sync(service));
     fc_pack_uint(&call->body, votes->agreeing);
     fc_pack_uint(&call->body, votes->disagreeing);
     fc_pack_uint(&call->body, service->reachable);
@@ -205,6 +245,8 @@ void fc_signing_report_get(struct fc_unpack *in, struct fc_signing_report *out)
     fc_unpack_array(in, REPORT_FIELDS, REPORT_FIELDS);
     out->state = (enum fc_gate_state)fc_unpack_uint(in, FC_GATE_CLONED);
     out->allows_local = fc_unpack_uint(in, 1) == 1;
+    out->awaits_peer = fc_unpack_uint(in, 1) == 1;
+    out->is_in_sync = fc_unpack_uint(in, 1) == 1;
     out->agreeing = (uint32_t)fc_unpack_uint(in, UINT32_MAX);
     out->disagreeing = (uint32_t)fc_unpack_uint(in, UINT32_MAX);
     out->reachable = (enum fc_reachable)fc_unpack_uint(in, FC_REACHABLE_NO_ADDRESS);

@@ -7,7 +7,7 @@
 
 enum { FC_SIGNING_TEXT_BYTES = 320 };
 
-/* Reads both clocks, and asks the gate. A stopped node allows everything. */
+/* Reads both clocks, and asks the gate. That of a stopped node objects to nothing. */
 struct fc_gate_verdict fc_signing_check(const struct fc_service *service, enum fc_gate_work work);
 
 /* The time by which other nodes judge whether a head is dated in the future: `wall_ms`, unless
@@ -17,9 +17,20 @@ uint64_t fc_signing_others_time_ms(const struct fc_service *service, uint64_t wa
 /* Says in ASCII why the gate is closed. The text is empty if it is open. Returns `out`. */
 const char *fc_signing_reason(const struct fc_service *service, char out[FC_SIGNING_TEXT_BYTES]);
 
+/* Whether a peer must confirm this node's feeds after each start. A snapshot rolls back the signing
+ * counter too, so only a peer can tell of it. */
+bool fc_signing_needs_peer(const struct fc_service *service);
+
+/* Whether it needs one, and none has answered. No peer answers a stopped node. */
+bool fc_signing_awaits_peer(const struct fc_service *service);
+
+#define FC_SIGNING_UNCONFIRMED                                                                     \
+    "no other operator's node has confirmed that this node's feeds are up to date"
+
 /* Decides whether a head of this feed may be signed now, and sets `*time_ms` to its date. On a
- * stopped node that is left as it is. Returns FC_E_AGAIN if the request may succeed shortly, or an
- * error of fc_offered_heads_check; `refusal` then says why. */
+ * stopped node that is left as it is. Returns FC_E_AGAIN if the request may succeed later,
+ * FC_E_DENIED if the node must be started first, or an error of fc_offered_heads_check; `refusal`
+ * then says why. */
 enum fc_err fc_signing_admit(const struct fc_service *service, enum fc_gate_work work,
                              const struct fc_hash *participant, uint64_t *time_ms,
                              char refusal[FC_SIGNING_TEXT_BYTES]);
@@ -32,6 +43,8 @@ const char *fc_signing_warning(const struct fc_service *service, char out[FC_SIG
 struct fc_signing_report {
     enum fc_gate_state state;
     bool allows_local;              /* FC_GATE_LOCAL */
+    bool awaits_peer;               /* see fc_signing_awaits_peer */
+    bool is_in_sync;                /* with a peer, just now; or there is nobody to ask */
     uint32_t agreeing, disagreeing; /* operators, about the clock */
     enum fc_reachable reachable;
     uint64_t others_time_ms; /* see fc_signing_others_time_ms */

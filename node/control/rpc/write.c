@@ -187,6 +187,7 @@ struct batch {
     struct fc_author author;
     struct fc_message_condition condition;
     bool conditional;
+    bool only_checks; /* its group, so it need not wait for a peer, but signs nothing */
     struct fc_op *ops;
     struct fc_content *contents;
     struct fc_write write; /* only its asker, audience and options */
@@ -236,6 +237,8 @@ static enum fc_err complete_batch(struct fc_call *call, struct batch *batch)
     enum fc_err err = check_condition(call, batch);
     if (err == FC_OK)
         err = fc_write_decide(FC_CALL_GROUP_CONTEXT(call), &request, encrypted);
+    if (err == FC_OK && batch->only_checks)
+        err = FC_E_KNOWN;
     if (err != FC_OK) {
         fc_encrypted_batch_abandon(encrypted, call->service->home, &batch->author.participant);
         return err;
@@ -263,7 +266,12 @@ static enum fc_err pass_gate(struct fc_call *call, struct batch *batch)
         fc_call_say(call, "%s", why);
         return FC_E_DENIED;
     }
-    if (batch->write.is_unattended)
+    batch->only_checks = batch->author.op_count == 0 && batch->write.audience.group &&
+                         batch->write.audience.action == FC_GROUP_PUBLISH &&
+                         fc_signing_awaits_peer(call->service);
+    if (batch->write.accepts_unconfirmed || batch->only_checks)
+        work = FC_GATE_FORCED;
+    else if (batch->write.is_unattended)
         work = batch->author.heartbeat ? FC_GATE_UNATTENDED : FC_GATE_LOCAL;
     batch->author.now_ms = call->now_ms;
     enum fc_err err = fc_signing_admit(call->service, work, &batch->author.participant,
@@ -292,6 +300,7 @@ static enum fc_err read_batch(struct fc_call *call, struct batch *batch)
     batch->write.asker = (enum fc_asker)fc_unpack_uint(&call->in, FC_ASKER_FORCING);
     batch->write.puts_set_status = fc_unpack_uint(&call->in, 1) == 1;
     batch->write.is_unattended = fc_unpack_uint(&call->in, 1) == 1;
+    batch->write.accepts_unconfirmed = fc_unpack_uint(&call->in, 1) == 1;
     fc_audience_get(&call->in, batch->group, &batch->write.audience);
     batch->author.puts_set_status = batch->write.puts_set_status;
     batch->author.ops = batch->ops;

@@ -8,7 +8,7 @@ enum fc_verb fc_write_pack(const struct fc_write *write, struct fc_buf *argument
         (write->content_count == 0 || fc_audience_is_set(&audience)))
         audience.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW;
 
-    fc_pack_array(arguments, 8);
+    fc_pack_array(arguments, 9);
     fc_message_put_hash(arguments, &write->participant);
     fc_pack_array(arguments, write->op_count);
     for (uint32_t i = 0; i < write->op_count; i++)
@@ -22,6 +22,7 @@ enum fc_verb fc_write_pack(const struct fc_write *write, struct fc_buf *argument
     fc_pack_uint(arguments, write->asker);
     fc_pack_uint(arguments, write->puts_set_status);
     fc_pack_uint(arguments, write->is_unattended);
+    fc_pack_uint(arguments, write->accepts_unconfirmed);
     fc_audience_put(arguments, &audience);
     return write->prepares ? FC_VERB_PREPARE : FC_VERB_AUTHOR;
 }

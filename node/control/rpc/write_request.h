@@ -20,12 +20,14 @@ struct fc_write {
     const struct fc_message_condition *condition;
     /* Whether a put also sets the status of an existing entry, which otherwise keeps its own. */
     bool puts_set_status;
-    bool is_unattended; /* nobody asked for it just now, so it waits for the signing gate */
-    bool prepares;      /* the delta is returned, to be signed elsewhere */
+    bool is_unattended;       /* nobody asked for it just now, so it waits for the signing gate */
+    bool accepts_unconfirmed; /* it is signed although no peer has confirmed the feed */
+    bool prepares;            /* the delta is returned, to be signed elsewhere */
 };
 
 /* Appends the request's arguments, and returns its verb. They are [participant, [OP...],
- * [CONTENT...], CONDITION or nil, asker, puts set status, is unattended, audience]. */
+ * [CONTENT...], CONDITION or nil, asker, puts set status, is unattended, accepts unconfirmed,
+ * audience]. */
 enum fc_verb fc_write_pack(const struct fc_write *write, struct fc_buf *arguments);
 
 /* Runs a request that one of the node's own tasks makes, on the event loop. It always counts as

@@ -50,8 +50,11 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
     const char *url = file->base ? file->base : "";
     const struct fc_hash origin = fc_hash("fedcat.sheet", fc_span(url, strcspn(url, "?#")));
     char base[FC_SHEET_BASE_BYTES];
-    const struct fc_sheet_options options = {.base = fc_sheet_key_base(&origin, base),
-                                             .audience_stated = catalogue->audience_stated};
+    const struct fc_sheet_options options = {
+        .base = fc_sheet_key_base(&origin, base),
+        .audience_stated = catalogue->audience_stated,
+        .findings = catalogue->is_reviewed ? &catalogue->findings : nullptr};
+    catalogue->has_rows = true;
 
     enum fc_err err = fc_sheet_read(file->bytes, &options, &sink);
     /* Row 0 ends the attribution of statements to the last row. */

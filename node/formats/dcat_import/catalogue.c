@@ -72,6 +72,7 @@ bool fc_catalogue_has_gaps(const struct fc_catalogue *catalogue)
 
 void fc_catalogue_finish(struct fc_catalogue *catalogue)
 {
+    fc_hazard_findings_finish(&catalogue->findings);
     fc_rdf_destroy(catalogue->rdf);
     fc_rdf_diagnostics_finish(&catalogue->odds);
     fc_arena_finish(&catalogue->file_names);

@@ -5,6 +5,7 @@
 #include "node/formats/dcat_import/generated_iris.h"
 #include "node/formats/dcat_import/inventory.h"
 #include "node/formats/dcat_import/pagination.h"
+#include "node/formats/hazards/findings.h"
 #include "store/rdf/contexts/contexts.h"
 #include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/parse/read.h"
@@ -19,7 +20,7 @@ struct fc_catalogue {
     bool strict;                 /* reject a page that needs repairs or omissions */
     bool allows_lost_keys;       /* see lost_keys.h; only for callers that publish nothing */
     /* Whether the user has chosen who may read the entries. If not, spreadsheet rows that are
-     * marked as restricted are refused. */
+     * marked as restricted are a hazard. */
     bool audience_stated;
     struct fc_rdf_lines *lines; /* receives each statement's source line; may be NULL */
     struct fc_price_list *list; /* borrowed; only the harvesters of price lists use it */
@@ -37,6 +38,11 @@ struct fc_catalogue {
     /* The input was converted from a format other than DCAT. It may then be just a few records, not
      * a whole catalogue. */
     bool converted;
+    bool has_rows; /* it was converted from a sheet or a price list */
+    /* The hazards of those rows, if the caller has set `is_reviewed`. Otherwise they are
+     * diagnostics. */
+    bool is_reviewed;
+    struct fc_hazard_findings findings;
     bool has_lost_keys; /* a page was accepted only because of `allows_lost_keys` */
 };
 

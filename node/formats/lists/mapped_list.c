@@ -349,6 +349,7 @@ static enum fc_err read_rows(struct reader *reader)
         .encoding = "utf-8",
         .decimal = FC_SHEET_DECIMAL_POINT,
         .audience_stated = reader->sink->audience_stated,
+        .findings = reader->sink->findings,
         .is_listed = true,
         .aliases = (const char *)reader->aliases.data,
         .aliased_key = list->service_key,

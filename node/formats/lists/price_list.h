@@ -3,6 +3,7 @@
 #ifndef FC_NODE_FORMATS_LISTS_PRICE_LIST_H
 #define FC_NODE_FORMATS_LISTS_PRICE_LIST_H
 
+#include "node/formats/hazards/findings.h"
 #include "store/model/description/rates_entry.h"
 #include "store/util/json/json.h"
 #include "store/util/limits.h"
@@ -85,7 +86,9 @@ void fc_price_list_finish(struct fc_price_list *list);
 struct fc_list_sink {
     void *ctx;
     enum fc_err (*each)(void *ctx, const char *key, struct fc_span document);
-    bool audience_stated; /* as in struct fc_sheet_options */
+    /* These two are as in struct fc_sheet_options. */
+    bool audience_stated;
+    struct fc_hazard_findings *findings;
 };
 
 /* Adds a response, which fc_response_normalise has written. `url` may be "". Fails with FC_E_BOUND

@@ -4,10 +4,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "node/formats/prices/dropped_plans.h"
-#include "node/formats/prices/small_change.h"
-#include "store/model/description/document.h"
-
 static void write_cost(const struct fc_monthly *cost, char out[FC_PRICE_COST_BYTES])
 {
     static const char *const taxes[] = {
@@ -101,36 +97,11 @@ static void compare_costs(const struct fc_monthly *before, const struct fc_month
                        event ? event : "changes", out->before, out->after);
 }
 
-/* Leaves `out` zeroed if the document cannot be read. */
-static enum fc_err read_document(struct fc_span bytes, struct fc_document *out)
+void fc_price_change_find(const struct fc_description *before, const struct fc_description *after,
+                          uint64_t now_ms, struct fc_price_change *out)
 {
-    const enum fc_err err =
-        fc_document_index_cached(nullptr, bytes, nullptr, out, nullptr, nullptr);
-    if (err != FC_OK)
-        *out = (struct fc_document){};
-    return err == FC_E_NOMEM ? err : FC_OK;
-}
-
-enum fc_err fc_price_change_find(struct fc_span before, struct fc_span after, uint64_t now_ms,
-                                 struct fc_price_change *out, struct fc_buf *dropped)
-{
-    *out = (struct fc_price_change){};
-    if (!dropped && fc_small_change_is(before, after))
-        return FC_OK;
-
-    struct fc_document old = {}, new = {};
     const int32_t day = fc_day_of(now_ms);
-    enum fc_err err = read_document(before, &old);
-    const struct fc_monthly *old_cost = &fc_price_period_on(old.about.prices, day)->monthly;
-    if (err == FC_OK && (old_cost->is_known || dropped))
-        err = read_document(after, &new);
-    if (err == FC_OK)
-        compare_costs(old_cost, &fc_price_period_on(new.about.prices, day)->monthly, out);
-    if (err == FC_OK && dropped) {
-        fc_dropped_plans_list(old.about.plans, new.about.plans, dropped);
-        err = fc_buf_check(dropped);
-    }
-    fc_document_finish(&old);
-    fc_document_finish(&new);
-    return err;
+    *out = (struct fc_price_change){};
+    compare_costs(&fc_price_period_on(before->prices, day)->monthly,
+                  &fc_price_period_on(after->prices, day)->monthly, out);
 }

@@ -3,7 +3,7 @@
 #ifndef FC_NODE_FORMATS_PRICES_PRICE_CHANGE_H
 #define FC_NODE_FORMATS_PRICES_PRICE_CHANGE_H
 
-#include "store/util/bytes.h"
+#include "store/model/description/description.h"
 
 enum {
     FC_PRICE_SUSPICIOUS_FACTOR = 10,
@@ -26,12 +26,8 @@ struct fc_price_change {
     char text[FC_PRICE_CHANGE_BYTES]; /* a sentence that names both costs */
 };
 
-/* Compares the documents' costs at `now_ms`. A document that cannot be read has none.
- *
- * Unless `dropped` is NULL, it receives the plans and conditions that `after` lacks, as text for a
- * message. If it is NULL, the texts of an ordinary change may be left empty, which is much faster.
- * Fails only with FC_E_NOMEM. */
-enum fc_err fc_price_change_find(struct fc_span before, struct fc_span after, uint64_t now_ms,
-                                 struct fc_price_change *out, struct fc_buf *dropped);
+/* Compares the costs at `now_ms`. */
+void fc_price_change_find(const struct fc_description *before, const struct fc_description *after,
+                          uint64_t now_ms, struct fc_price_change *out);
 
 #endif

@@ -9,9 +9,9 @@
  * download or endpoint URL. A new one gets a hash of its title. In a sheet of machines, rows with
  * one title and different sites are different offers, which are recognised by both.
  *
- * There are four passes: find_originals resolves reformatted IDs, add_row builds the groups,
- * assign_missing_keys handles those without an ID, and check_new_offer warns of likely duplicates.
- * A key that is passed as a uint32_t is an offset in `reading->keys`, and 0 means none. */
+ * There are three passes: find_originals resolves reformatted IDs, add_row builds the groups, and
+ * assign_missing_keys handles those without an ID. A key that is passed as a uint32_t is an offset
+ * in `reading->keys`, and 0 means none. */
 #include <math.h>
 #include <stdlib.h>
 #include <strings.h>
@@ -23,6 +23,7 @@
 #include "store/util/append.h"
 #include "store/util/crypto.h"
 #include "store/util/hash_map.h"
+#include "store/util/list.h"
 #include "store/util/quick_hash.h"
 #include "store/util/sorted.h"
 #include "store/util/url.h"
@@ -33,8 +34,8 @@ enum { DIGEST_BYTES = 16 };
 static constexpr uint32_t AMBIGUOUS =
     UINT32_MAX; /* in the map: the text has several different values */
 
-/* A published entry whose key no row of the sheet names. A row may still mean this entry, if its ID
- * was reformatted.
+/* A published entry with a numeric ID that no row of the sheet names. A row may still mean this
+ * entry, if its ID was reformatted.
  *
  * The candidates form a search index. An entry is listed once for each pair of its titles and
  * download URLs, with "" as a wildcard. For one title T and one URL U, that makes four candidates:
@@ -43,7 +44,7 @@ static constexpr uint32_t AMBIGUOUS =
  * given title or URL, and an ID in a given range. */
 struct candidate {
     uint64_t hash; /* of the title and the URL */
-    double number; /* the entry's ID, or -1 if that is not a number */
+    double number; /* the entry's ID */
     uint32_t key;  /* offset in the reading's `keys` */
 };
 
@@ -64,6 +65,10 @@ struct grouping {
     struct candidate *candidates; /* sorted */
     size_t candidate_count, candidate_cap;
     bool has_candidates; /* they are collected on first use */
+    /* The numbers that the rows' new IDs may have been rounded from, as pairs of a lowest and a
+     * highest. They are sorted, and no highest is below an earlier one. */
+    double (*ranges)[2];
+    size_t range_count, range_cap;
     enum fc_err err;
 };
 
@@ -230,18 +235,23 @@ static void add_candidate(struct grouping *grouping, struct candidate candidate,
         grouping->err = FC_E_NOMEM;
 }
 
-/* Called for each published entry under the base. Lists it as a candidate, unless a row names its
- * key. */
+static bool is_candidate(void *arg, const char *key)
+{
+    struct grouping *grouping = arg;
+    double number;
+    if (!fc_local_parse_number(id_of_key(grouping, key), &number, nullptr))
+        return false;
+    const size_t above = fc_lower_bound(i, grouping->range_count, grouping->ranges[i][0] <= number);
+    return above > 0 && number <= grouping->ranges[above - 1][1] &&
+           !map_get(grouping, "named", key);
+}
+
 static enum fc_err add_entry_candidates(void *arg, const char *key, struct fc_span document)
 {
     struct grouping *grouping = arg;
     struct fc_sheet_model *model = &grouping->reading->model;
-    if (map_get(grouping, "named", key))
-        return FC_OK;
     struct candidate candidate = {.key = store_key(grouping, key)};
-    if (!fc_local_parse_number(id_of_key(grouping, key), &candidate.number, nullptr))
-        candidate.number = -1;
-
+    (void)fc_local_parse_number(id_of_key(grouping, key), &candidate.number, nullptr);
     fc_sheet_model_load(model, key, &document);
     const struct fc_sheet_text *texts = fc_sheet_render_entry(model);
     /* Put the wildcard in front of the cells, so that both loops visit it first. */
@@ -256,6 +266,27 @@ static enum fc_err add_entry_candidates(void *arg, const char *key, struct fc_sp
     return model->err == FC_OK ? grouping->err : model->err;
 }
 
+static int compare_ranges(const void *a, const void *b)
+{
+    const double left = *(const double *)a, right = *(const double *)b;
+    return (left > right) - (left < right);
+}
+
+/* Notes the key that an ID names, and the numbers that it may stand for if there is no such entry.
+ */
+static void note_id(struct grouping *grouping, const char *id)
+{
+    double number, range[2];
+    map_put(grouping, "named", key_of_id(grouping, id), 0);
+    if (!fc_local_parse_number(id, &number, range) ||
+        entry_exists(grouping, key_of_id(grouping, id)))
+        return;
+    if (fc_list_room(grouping->ranges, grouping->range_count, grouping->range_cap))
+        memcpy(grouping->ranges[grouping->range_count++], range, sizeof range);
+    else
+        grouping->err = FC_E_NOMEM;
+}
+
 /* Builds the sorted `candidates` from the published entries. Only the first call does anything. */
 static void collect_candidates(struct grouping *grouping)
 {
@@ -267,14 +298,17 @@ static void collect_candidates(struct grouping *grouping)
     for (size_t row = 0; row < reading->book.row_count; row++) {
         const char *id = id_of_row(reading, row);
         if (id)
-            map_put(grouping, "named", key_of_id(grouping, id), 0);
+            note_id(grouping, id);
     }
+    if (grouping->range_count > 1)
+        qsort(grouping->ranges, grouping->range_count, sizeof *grouping->ranges, compare_ranges);
+    for (size_t i = 1; i < grouping->range_count; i++)
+        grouping->ranges[i][1] = fmax(grouping->ranges[i][1], grouping->ranges[i - 1][1]);
 
-    /* FC_E_BOUND means that there were too many entries to list them all. Those that were listed
-     * are still used. */
-    enum fc_err err =
-        sink->list_published(sink->ctx, grouping->base, add_entry_candidates, grouping);
-    if (grouping->err == FC_OK && err != FC_E_BOUND)
+    const struct fc_sheet_listing listing = {grouping->base, grouping, is_candidate,
+                                             add_entry_candidates};
+    const enum fc_err err = sink->list_published(sink->ctx, &listing);
+    if (grouping->err == FC_OK)
         grouping->err = err;
     if (grouping->candidate_count > 1)
         qsort(grouping->candidates, grouping->candidate_count, sizeof *grouping->candidates,
@@ -282,9 +316,9 @@ static void collect_candidates(struct grouping *grouping)
 }
 
 /* Returns the key of a candidate with this title and URL, whose ID lies in `range`. "" matches any
- * title or URL. Returns 0 if there is none, or if there are several and `must_be_unique` is set. */
+ * title or URL. Returns 0 if there is none, or if there are several. */
 static uint32_t find_candidate(struct grouping *grouping, const char *title, const char *url,
-                               const double range[2], bool must_be_unique)
+                               const double range[2])
 {
     const struct candidate first = {candidate_hash(title, url), range[0], 0};
     const struct candidate last = {first.hash, range[1], UINT32_MAX};
@@ -297,7 +331,7 @@ static uint32_t find_candidate(struct grouping *grouping, const char *title, con
         if (compare_candidates(candidate, &last) > 0)
             break;
         if (key && key != candidate->key)
-            return must_be_unique ? 0 : key;
+            return 0;
         key = candidate->key;
     }
     return key;
@@ -317,11 +351,11 @@ static uint32_t find_original(struct grouping *grouping, size_t row, const char 
 
     uint32_t key = 0;
     if (title && url)
-        key = find_candidate(grouping, title, url, range, true);
+        key = find_candidate(grouping, title, url, range);
     if (!key && title)
-        key = find_candidate(grouping, title, "", range, true);
+        key = find_candidate(grouping, title, "", range);
     if (!key && url)
-        key = find_candidate(grouping, "", url, range, true);
+        key = find_candidate(grouping, "", url, range);
     return key;
 }
 
@@ -361,44 +395,21 @@ static uint32_t original_key(struct grouping *grouping, size_t row, const char *
     return 0;
 }
 
-/* Warns if a new offer may be an existing one under another ID. That is suspected if an entry that
- * no row names has the same title and download URL, or an ID with the same numeric value. Failing
- * that, it warns of an ID in scientific notation. */
-static void check_new_offer(struct grouping *grouping, const struct fc_sheet_group *group)
+/* Warns of a new offer whose ID is in scientific notation, as in 1.23E+15. */
+static void check_rounded_id(struct grouping *grouping, const struct fc_sheet_group *group)
 {
     struct fc_sheet_reading *reading = grouping->reading;
-    const char *title = first_cell_text(reading, group->first, FC_COL_TITLE);
-    const char *url = first_cell_text(reading, group->first, FC_COL_DOWNLOAD_URL);
-    struct fc_sheet_cell place = fc_sheet_place_of_field(reading, group->first, FC_COL_ID);
-    double value, range[2];
-    place.text = first_cell_text(reading, group->first, FC_COL_ID);
-    const bool numeric = place.text && fc_local_parse_number(place.text, &value, range);
-    if (!group->key || entry_exists(grouping, stored_key(grouping, group->key)))
+    const char *id = first_cell_text(reading, group->first, FC_COL_ID);
+    double value;
+    if (!id || !strchr(id, '+') || !fc_local_parse_number(id, &value, nullptr) || !group->key ||
+        entry_exists(grouping, stored_key(grouping, group->key)))
         return;
-
-    /* This range includes IDs that are not numbers, which have the number -1. */
-    const double any_id[2] = {-1, INFINITY};
-    uint32_t key = 0;
-    if (title && url)
-        key = find_candidate(grouping, title, url, any_id, false);
-    const char *reason = key ? "the same title and download URL" : "the same number as its ID";
-    if (!key && numeric)
-        key = find_candidate(grouping, "", "", range, false);
-
-    /* The similar entry matters only if no other offer in this sheet has taken its key. */
-    if (key && !map_get(grouping, "key", stored_key(grouping, key))) {
-        place.published = id_of_key(grouping, stored_key(grouping, key));
-        fc_sheet_report(
-            reading, &place, "similar_offer", true,
-            "\"%.60s\" is a new offer, but the existing offer \"%.60s\" has %s. If they "
-            "are the same, use that ID and format the column as text",
-            place.text ? place.text : title, place.published, reason);
-    } else if (numeric && strchr(place.text, '+')) { /* as in 1.23E+15 */
-        fc_sheet_report(reading, &place, "reformatted", true,
-                        "a spreadsheet program may have rounded the ID \"%.60s\": format the "
-                        "column as text and enter it again",
-                        place.text);
-    }
+    struct fc_sheet_cell place = fc_sheet_place_of_field(reading, group->first, FC_COL_ID);
+    place.text = id;
+    fc_sheet_report(reading, &place, "reformatted", true,
+                    "a spreadsheet program may have rounded the ID \"%.60s\": format the column as "
+                    "text and enter it again",
+                    id);
 }
 
 /* A ROW_CONTINUATION has only cells that can add to the offer above it, such as a further file or
@@ -735,8 +746,10 @@ static void assign_missing_keys(struct grouping *grouping)
     while (first < reading->group_count && reading->groups[first].key)
         first++;
     if (first < reading->group_count && sink->list_published && grouping->err == FC_OK) {
-        const char *prefix = compose_key(grouping, TITLE_PART, "");
-        enum fc_err err = sink->list_published(sink->ctx, prefix, index_old_entry, grouping);
+        const struct fc_sheet_listing listing = {.prefix = compose_key(grouping, TITLE_PART, ""),
+                                                 .ctx = grouping,
+                                                 .each = index_old_entry};
+        const enum fc_err err = sink->list_published(sink->ctx, &listing);
         if (grouping->err == FC_OK)
             grouping->err = err;
         reuse_keys_of_sites(grouping);
@@ -794,9 +807,10 @@ enum fc_err fc_sheet_group_rows(struct fc_sheet_reading *reading)
 
     assign_missing_keys(&grouping);
     for (size_t i = 0; i < reading->group_count && grouping.err == FC_OK; i++)
-        check_new_offer(&grouping, &reading->groups[i]);
+        check_rounded_id(&grouping, &reading->groups[i]);
 
     fc_spill_free(grouping.candidates, grouping.candidate_cap * sizeof *grouping.candidates);
+    free(grouping.ranges);
     fc_hash_map_finish(&grouping.map);
     fc_buf_finish(&grouping.key);
     return grouping.err;

@@ -66,6 +66,8 @@ struct fc_sheet_layout {
     const char *language;                /* of the headings */
     bool has_column[FC_SHEET_SLOTS_MAX]; /* whether a column fills the slot */
     bool is_of_machines;                 /* some row has a cell for vCPUs or RAM */
+    const char *secrecy_mark;            /* a title such as "Confidential", or NULL */
+    size_t secret_from;                  /* the first row that it applies to */
 };
 
 /* A non-empty cell. The struct also tells fc_sheet_report where a problem is. For that use only
@@ -126,6 +128,7 @@ struct fc_sheet_reading {
     struct fc_spill_text keys;       /* the groups' keys, each NUL-terminated */
     struct fc_buf current, document; /* the offer's published document, and its new one */
     struct fc_buf warnings;          /* held back until fc_sheet_flush_warnings */
+    struct fc_buf hazards;           /* of the current offer, until fc_sheet_flush_hazards */
     uint64_t problem_count;          /* reported so far */
     struct fc_hash settings;         /* from fc_sheet_fingerprint_settings */
     struct fc_hash last_service;     /* identifies `service_countries` */
@@ -159,6 +162,14 @@ void fc_sheet_report(struct fc_sheet_reading *reading, const struct fc_sheet_cel
                      const char *code, bool warning, const char *format, ...)
     __attribute__((format(printf, 5, 6)));
 
+/* Reports a hazard of the current offer. A warning that a price or an attribute is unclear is the
+ * hazard "unread" even if it is reported with the function above. */
+void fc_sheet_report_hazard(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
+                            enum fc_hazard hazard, const char *code, const char *format, ...)
+    __attribute__((format(printf, 5, 6)));
+/* Passes on the hazards that concern what the offer's rows have changed. Call it after the new
+ * document was written. Fails only with FC_E_NOMEM. */
+enum fc_err fc_sheet_flush_hazards(struct fc_sheet_reading *reading, const char *key);
 /* Passes on the warnings about rows, which are held back so that each is given only once. */
 void fc_sheet_flush_warnings(struct fc_sheet_reading *reading);
 

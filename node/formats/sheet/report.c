@@ -17,6 +17,7 @@ enum {
 struct report {
     const char *code, *format; /* the format's address identifies the kind of problem */
     bool warning;
+    enum fc_hazard hazard;     /* or 0 */
     struct fc_sheet_cell cell; /* only for the place; its strings may no longer be valid */
     size_t last_row;
     uint32_t more_rows; /* further rows that were merged into this warning */
@@ -58,10 +59,10 @@ static const char *excerpt(const char *text, char out[VALUE_BYTES])
     return fc_sheet_printable(out);
 }
 
-/* Passes a report to the caller's callback. `cell` is NULL if it is about the whole file; the row
- * is then the one at which parsing failed, if any. */
+/* Passes a report to the caller's callback or, if `key` is not NULL, to its findings. `cell` is
+ * NULL if it is about the whole file; the row is then the one at which parsing failed, if any. */
 static void deliver(struct fc_sheet_reading *reading, const struct report *report,
-                    const struct fc_sheet_cell *cell)
+                    const struct fc_sheet_cell *cell, const char *key)
 {
     const struct fc_workbook *book = &reading->book;
     char message[MESSAGE_BYTES + 96], letters[FC_COLUMN_NAME_BYTES] = "";
@@ -102,7 +103,10 @@ static void deliver(struct fc_sheet_reading *reading, const struct report *repor
             (size_t)(cell->column - fc_sheet_layout_of(reading, cell->row)->columns), letters);
         excerpt(cell->column->heading, heading);
     }
-    if (reading->sink->problem)
+    const struct fc_hazard_finding finding = {report->hazard, key, problem};
+    if (key && fc_hazard_findings_add(reading->options->findings, &finding) != FC_OK)
+        reading->model.err = FC_E_NOMEM;
+    if (!key && reading->sink->problem)
         reading->sink->problem(reading->sink->ctx, &problem);
 }
 
@@ -138,41 +142,147 @@ static bool defer_warning(struct fc_sheet_reading *reading, const struct report 
     return count < DEFERRED_MAX && !reading->warnings.failed;
 }
 
-void fc_sheet_report(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
-                     const char *code, bool warning, const char *format, ...)
+static void pass_on(struct fc_sheet_reading *reading, const struct report *report, bool has_cell)
 {
-    struct report report = {.code = code, .format = format, .warning = warning};
-    va_list arguments;
-    va_start(arguments, format);
-    (void)vsnprintf(report.message, sizeof report.message, format, arguments);
-    va_end(arguments);
-    fc_sheet_printable(report.message);
-    if (cell) {
-        report.cell = *cell;
-        report.last_row = cell->row;
-        excerpt(cell->text, report.value);
-        excerpt(cell->published, report.published);
-    }
-    if (!warning)
+    /* `next_rows` is NULL while the headings are being read. Warnings from that step occur only
+     * once, and need no merging. Warnings about skipped offers are not merged either, so that each
+     * offer is named. */
+    const bool may_repeat =
+        report->warning && has_cell && reading->next_rows && strcmp(report->code, "outdated") != 0;
+    if (!may_repeat || !defer_warning(reading, report))
+        deliver(reading, report, has_cell ? &report->cell : nullptr, nullptr);
+}
+
+static bool is_of_price(enum fc_sheet_field_id field)
+{
+    return (field >= FC_COL_PRICE && field <= FC_COL_PLANS) || field == FC_COL_MIN_TERM;
+}
+
+static bool is_price_column(const struct fc_sheet_column *column)
+{
+    return column->price_part != FC_PRICE_PART_NONE ||
+           (column->is_imported && is_of_price(column->meaning.field));
+}
+
+static bool is_unread_value(const struct report *report)
+{
+    const struct fc_sheet_column *column = report->cell.column;
+    return report->warning && column && strcmp(report->code, "unclear_value") == 0 &&
+           (is_price_column(column) ||
+            (column->is_imported && column->meaning.field == FC_COL_ATTRIBUTE));
+}
+
+__attribute__((format(printf, 4, 0))) static void add_report(struct fc_sheet_reading *reading,
+                                                             struct report *report,
+                                                             const struct fc_sheet_cell *cell,
+                                                             const char *format, va_list arguments)
+{
+    if (!report->warning)
         reading->failed = true;
     if (reading->silent)
         return;
     reading->problem_count++;
+    report->format = format;
+    (void)vsnprintf(report->message, sizeof report->message, format, arguments);
+    fc_sheet_printable(report->message);
+    if (cell) {
+        report->cell = *cell;
+        report->last_row = cell->row;
+        excerpt(cell->text, report->value);
+        excerpt(cell->published, report->published);
+    }
+    if (is_unread_value(report))
+        report->hazard = FC_HAZARD_UNREAD;
+    if (report->hazard)
+        fc_buf_append(&reading->hazards, report, sizeof *report);
+    else
+        pass_on(reading, report, cell != nullptr);
+}
 
-    /* `next_rows` is NULL while the headings are being read. Warnings from that step occur only
-     * once, and need no merging. Warnings about replaced or skipped offers are not merged either,
-     * so that each offer is named. */
-    const bool may_repeat = warning && cell && reading->next_rows &&
-                            strcmp(code, "title_replaced") != 0 && strcmp(code, "outdated") != 0;
-    if (!may_repeat || !defer_warning(reading, &report))
-        deliver(reading, &report, cell);
+void fc_sheet_report(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
+                     const char *code, bool warning, const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    add_report(reading, &(struct report){.code = code, .warning = warning}, cell, format,
+               arguments);
+    va_end(arguments);
+}
+
+/* -- hazards ----------------------------------------------------------------------------------- */
+
+void fc_sheet_report_hazard(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
+                            enum fc_hazard hazard, const char *code, const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    add_report(reading, &(struct report){.code = code, .warning = true, .hazard = hazard}, cell,
+               format, arguments);
+    va_end(arguments);
+}
+
+static bool is_changed(const struct fc_sheet_reading *reading, const char *heading)
+{
+    for (size_t i = 0; i < reading->change_count; i++)
+        if (strcmp(reading->changes[i], heading) == 0)
+            return true;
+    return false;
+}
+
+/* Whether the report's cell, or its row if it has no column, adds something to the entry. The
+ * columns of a price count as one. */
+static bool concerns_change(const struct fc_sheet_reading *reading, const struct report *report)
+{
+    const struct fc_sheet_column *column = report->cell.column;
+    if (reading->is_new || reading->change_count == 0 || !column)
+        return reading->is_new || reading->change_count > 0;
+    for (size_t i = 0; i < reading->slot_count; i++) {
+        const bool is_its_slot = is_price_column(column) ? is_of_price(reading->slots[i].field)
+                                                         : column->is_imported && i == column->slot;
+        if (is_its_slot && is_changed(reading, reading->slots[i].heading))
+            return true;
+    }
+    return fc_span_contains(fc_buf_span(&reading->document), report->value) &&
+           !fc_span_contains(fc_buf_span(&reading->current), report->value);
+}
+
+/* One reason is enough for what an offer would expose. */
+static void flush_hazard(struct fc_sheet_reading *reading, struct report *report, const char *key,
+                         fc_hazards *exposures)
+{
+    const bool exposes = report->hazard & (FC_HAZARD_EXPOSES | FC_HAZARD_HIDDEN);
+    const bool counts = !reading->failed && !reading->skipped && !(*exposures & report->hazard) &&
+                        (report->hazard == FC_HAZARD_EXPOSES ||
+                         report->hazard == FC_HAZARD_CONFLICT || concerns_change(reading, report));
+    if (counts && exposes)
+        *exposures |= report->hazard;
+    if (counts && reading->options->findings) {
+        deliver(reading, report, &report->cell, key);
+    } else if (counts && exposes && !reading->options->audience_stated) {
+        report->warning = false;
+        reading->failed = true;
+        pass_on(reading, report, true);
+    } else if (counts || report->hazard == FC_HAZARD_UNREAD) {
+        pass_on(reading, report, true);
+    }
+}
+
+enum fc_err fc_sheet_flush_hazards(struct fc_sheet_reading *reading, const char *key)
+{
+    struct report *reports = (struct report *)(void *)reading->hazards.data;
+    fc_hazards exposures = 0;
+    const enum fc_err err = fc_buf_check(&reading->hazards);
+    for (size_t i = 0; i < reading->hazards.len / sizeof *reports; i++)
+        flush_hazard(reading, &reports[i], key, &exposures);
+    fc_buf_clear(&reading->hazards);
+    return err == FC_OK ? reading->model.err : err;
 }
 
 void fc_sheet_flush_warnings(struct fc_sheet_reading *reading)
 {
     const struct report *deferred = (const struct report *)(void *)reading->warnings.data;
     for (size_t i = 0; i < reading->warnings.len / sizeof *deferred; i++)
-        deliver(reading, &deferred[i], &deferred[i].cell);
+        deliver(reading, &deferred[i], &deferred[i].cell, nullptr);
     fc_buf_finish(&reading->warnings);
 }
 

@@ -3,6 +3,7 @@
 #ifndef FC_NODE_FORMATS_SHEET_SHEET_H
 #define FC_NODE_FORMATS_SHEET_SHEET_H
 
+#include "node/formats/hazards/findings.h"
 #include "node/formats/table/sheet_problem.h"
 #include "node/formats/table/workbook.h"
 #include "store/model/description/sheet_keys.h"
@@ -40,9 +41,10 @@ struct fc_sheet_options {
      * NULL. */
     const char *aliases, *aliased_key;
     bool force; /* import an export's rows even if their entries have changed since */
-    /* The user has said who may read the offers: a group, or everyone. If not, a row fails if one
-     * of its cells suggests that it is not public. */
+    /* The user has said who may read the offers, so marks of secrecy are no hazard. */
     bool audience_stated;
+    /* Receives the hazards that only the cells show. If it is NULL, they are problems instead. */
+    struct fc_hazard_findings *findings;
     struct fc_sheet_locale locale; /* the language in which conflict messages show values */
 };
 
@@ -72,6 +74,15 @@ struct fc_sheet_offer {
     bool is_update; /* its worksheet has no titles, so it can only edit offers */
 };
 
+/* Asks for the published entries whose keys start with `prefix`, and pass `is_wanted` unless that
+ * is NULL. */
+struct fc_sheet_listing {
+    const char *prefix;
+    void *ctx;
+    bool (*is_wanted)(void *ctx, const char *key);
+    enum fc_err (*each)(void *ctx, const char *key, struct fc_span document);
+};
+
 /* The callbacks through which fc_sheet_read sees the published entries and delivers its results. */
 struct fc_sheet_sink {
     void *ctx;
@@ -83,13 +94,9 @@ struct fc_sheet_sink {
     /* Called once per offer, in the order of their first rows. */
     enum fc_err (*offer)(void *ctx, const struct fc_sheet_offer *offer);
     void (*problem)(void *ctx, const struct fc_sheet_problem *problem);
-    /* Calls `each` with every published entry whose key starts with `prefix`. This lets an offer
-     * keep its key when its ID was reformatted, or when it has none and its title is edited.
-     * Returns FC_E_BOUND if there are too many and some were left out. May be NULL. */
-    enum fc_err (*list_published)(void *ctx, const char *prefix,
-                                  enum fc_err (*each)(void *arg, const char *key,
-                                                      struct fc_span document),
-                                  void *arg);
+    /* Visits published entries. This lets an offer keep its key when its ID was reformatted, or
+     * when it has none and its title is edited. May be NULL. */
+    enum fc_err (*list_published)(void *ctx, const struct fc_sheet_listing *listing);
     /* Whether publishing under the key would make a restricted offer public. May be NULL. */
     bool (*would_expose)(void *ctx, const char *key);
     /* Whether the entry is still as rows with this fingerprint left it. The offer then counts as

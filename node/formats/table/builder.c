@@ -130,6 +130,8 @@ void fc_table_builder_begin_worksheet(struct fc_workbook_builder *builder, uint3
         book->worksheets[book->worksheet_count++] =
             (struct fc_worksheet){name, (uint32_t)book->row_count, 0, hidden};
     builder->range_count = 0;
+    builder->is_row_hidden = false;
+    memset(builder->hidden_columns, 0, sizeof builder->hidden_columns);
 }
 
 /* Makes space for one more cell and counts it against the limits. Shared strings and merged cells
@@ -172,7 +174,8 @@ void fc_table_builder_add_cell(struct fc_workbook_builder *builder, uint32_t row
         book->rows[book->row_count++] =
             (struct fc_workbook_row){.number = row,
                                      .first = (uint32_t)book->cell_count,
-                                     .worksheet = (uint16_t)(book->worksheet_count - 1)};
+                                     .worksheet = (uint16_t)(book->worksheet_count - 1),
+                                     .is_hidden = builder->is_row_hidden};
         worksheet->count++;
         fc_resident_step(); /* keeps the process within its memory budget */
     }
@@ -183,6 +186,7 @@ void fc_table_builder_add_cell(struct fc_workbook_builder *builder, uint32_t row
     if (text[0] == '\'' && fc_cell_is_formula(text))
         cell.text++;
     cell.column = (uint16_t)column;
+    cell.is_hidden = builder->hidden_columns[column];
     book->cells[book->cell_count++] = cell;
     book->rows[book->row_count - 1].count++;
 }

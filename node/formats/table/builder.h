@@ -27,6 +27,8 @@ struct fc_workbook_builder {
     struct fc_buf scratch;        /* holds a text while it is being normalised */
     struct fc_cell_range *ranges; /* of the current worksheet */
     size_t range_count, range_cap;
+    /* A reader sets these before it adds the cells concerned. */
+    bool is_row_hidden, hidden_columns[FC_WORKSHEET_COLUMNS_MAX];
     /* Called for each cell in a range of the kind FC_RANGE_FORMAT. A reader that adds one sets it.
      */
     void (*check_format)(struct fc_workbook_builder *builder, struct fc_cell *cell,

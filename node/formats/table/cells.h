@@ -35,8 +35,9 @@ struct fc_cell {
      * or 0. */
     uint32_t text, link;
     uint16_t column;
-    uint8_t kind;  /* an fc_cell_kind */
-    bool has_unit; /* its number format shows text beside the number */
+    uint8_t kind;       /* an fc_cell_kind */
+    bool has_unit : 1;  /* its number format shows text beside the number */
+    bool is_hidden : 1; /* so is its column */
 };
 
 struct fc_workbook_row {
@@ -45,6 +46,7 @@ struct fc_workbook_row {
     uint16_t worksheet;
     uint16_t width; /* CSV only: the number of cells, including empty ones */
     bool is_total;  /* it sums up a table, and is not a record */
+    bool is_hidden; /* by hand, by a filter, or by a height of zero */
 };
 
 struct fc_worksheet {

@@ -72,12 +72,21 @@ static void start_table(struct ods_reader *reader, const char **attributes)
     reader->styled_columns = 0;
 }
 
+/* Whether a row or a column is hidden by hand ("collapse") or by a filter. */
+static bool is_hidden(const char **attributes)
+{
+    const char *visibility = fc_package_attribute(attributes, "visibility");
+    return equals(visibility, "collapse") || equals(visibility, "filter");
+}
+
 static void start_columns(struct ods_reader *reader, const char **attributes)
 {
     const fc_ods_style_name style = style_attribute(attributes, "default-cell-style-name");
     for (uint32_t left = count_attribute(attributes, "number-columns-repeated");
-         left > 0 && reader->styled_columns < FC_WORKSHEET_COLUMNS_MAX; left--)
+         left > 0 && reader->styled_columns < FC_WORKSHEET_COLUMNS_MAX; left--) {
+        reader->builder->hidden_columns[reader->styled_columns] = is_hidden(attributes);
         reader->column_styles[reader->styled_columns++] = style;
+    }
 }
 
 /* Converts an ISO 8601 duration such as "PT10H30M00S" to seconds. */
@@ -225,6 +234,7 @@ static void start_element(void *ctx, const char *name, const char **attributes)
     } else if (equals(name, "table-row")) {
         reader->rows_repeated = count_attribute(attributes, "number-rows-repeated");
         reader->row_style = style_attribute(attributes, "default-cell-style-name");
+        reader->builder->is_row_hidden = is_hidden(attributes);
         reader->column = 0;
     } else if (equals(name, "table-column")) {
         start_columns(reader, attributes);

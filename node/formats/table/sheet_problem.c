@@ -16,4 +16,6 @@ void fc_sheet_problem_json(struct fc_json *json, const struct fc_sheet_problem *
     fc_json_uint(json, "more_rows", problem->more_rows);
     if (problem->property)
         fc_json_text(json, "property", problem->property);
+    if (problem->hazard)
+        fc_json_text(json, "hazard", problem->hazard);
 }

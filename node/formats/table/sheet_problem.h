@@ -13,10 +13,11 @@
  * - A cell: missing_value, invalid_date, ambiguous_date, invalid_number, ambiguous_number,
  *   invalid_url, invalid_email, unknown_value (not in its code list), conflict (rows of one offer
  *   differ), cell_error (#REF!, or a formula without a result), not_editable, invalid_offer,
- *   title_replaced, reformatted (by a spreadsheet program), similar_offer (under another ID).
- * - An exported row whose entry may have changed since: outdated, edit_conflict, damaged_token.
- * - An offer whose monthly cost changes in a doubtful way: suspicious_price.
- * - An entry that is missing from an export: newer_offer. */
+ *   reformatted (by a spreadsheet program).
+ * - An exported row whose entry may have changed since: outdated, damaged_token.
+ * - Hazards: suspicious_price, fact_lost, label_lost, unclear_value, unread_amounts, duplicate,
+ *   title_replaced, from_source, other_sheet, other_list, edit_conflict, newer_offer, orphans,
+ *   service_missing, service_held, audience, hidden, too_many_deletions. */
 struct fc_sheet_problem {
     const char *code;
     bool warning;          /* if false, the offer or the file is not imported */
@@ -30,6 +31,7 @@ struct fc_sheet_problem {
     uint32_t more_rows;    /* later rows that a warning also applies to; the message counts them */
     bool note;             /* a warning that needs no remedy, such as one about a title row */
     const char *property;  /* the IRI of what the column holds, or would hold; may be NULL */
+    const char *hazard;    /* the name of the hazard, if the review has found it; else NULL */
 };
 
 struct fc_json;

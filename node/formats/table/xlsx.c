@@ -293,6 +293,14 @@ static void start_conditional_formatting(struct xlsx_reader *reader, const char 
 }
 
 /* Handles <col>, whose bounds count from 1. These elements come in order and do not overlap. */
+/* Whether a row or a column is hidden. `extent` names the attribute with its height or width. */
+static bool is_hidden(const char **attributes, const char *extent)
+{
+    const char *size = fc_package_attribute(attributes, extent);
+    return is_true(fc_package_attribute(attributes, "hidden")) ||
+           (size[0] && !strpbrk(size, "123456789"));
+}
+
 static void start_columns(struct xlsx_reader *reader, const char **attributes)
 {
     const unsigned long first = strtoul(fc_package_attribute(attributes, "min"), nullptr, 10);
@@ -302,6 +310,8 @@ static void start_columns(struct xlsx_reader *reader, const char **attributes)
     while (reader->styled_columns < last && reader->styled_columns < FC_WORKSHEET_COLUMNS_MAX) {
         const uint32_t column = reader->styled_columns++;
         reader->column_formats[column] = column + 1 >= first ? format : 0;
+        reader->builder->hidden_columns[column] =
+            column + 1 >= first && is_hidden(attributes, "width");
     }
 }
 
@@ -310,6 +320,7 @@ static void start_row(struct xlsx_reader *reader, const char **attributes)
     const uint32_t number = (uint32_t)strtoul(fc_package_attribute(attributes, "r"), nullptr, 10);
     reader->row = number ? number : reader->row + 1;
     reader->next_column = 0;
+    reader->builder->is_row_hidden = is_hidden(attributes, "ht");
     reader->row_has_format = is_true(fc_package_attribute(attributes, "customFormat"));
     reader->row_format =
         fc_xlsx_styles_format(&reader->styles, fc_package_attribute(attributes, "s"));

@@ -1,6 +1,7 @@
 #include "node/http/interop/interop_publish.h"
 
 #include "node/http/interop/interop.h"
+#include "node/http/server/review.h"
 
 /* Checks every ?participant= against the caller. `*named`: there is one. */
 static enum fc_err read_named(struct fc_http_call *call, const struct fc_caller *caller,

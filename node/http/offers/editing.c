@@ -11,7 +11,6 @@
 #include "node/http/offers/offers.h"
 #include "node/http/offers/outline.h"
 #include "node/http/server/rules.h"
-#include "node/http/v1/label_losses.h"
 #include "node/http/v1/own_offers.h"
 #include "node/http/v1/v1.h"
 #include "node/state/sources/feed_sources.h"
@@ -171,7 +170,7 @@ void fc_offers_get_entry(struct fc_http_call *call)
     /* Tell the editor which certification labels would stop counting if the entry were deleted. */
     const struct fc_planned_change change = {.kind = FC_OP_DELETE, .key_hash = job->entry.key_hash};
     fc_json_object(job->json, nullptr);
-    fc_api_label_losses_json(call, &certificate->participant, change, job->json,
-                             "deleting_ends_labels");
+    fc_offers_label_losses_json(call, &certificate->participant, change, job->json,
+                                "deleting_ends_labels");
     fc_http_work(call, describe_entry, reply_with_entry);
 }

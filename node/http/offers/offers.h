@@ -6,6 +6,7 @@
 #include "node/formats/sheet/sheet.h"
 #include "node/http/server/http.h"
 #include "store/core/record/record.h"
+#include "store/derived/offers/label_forecast.h"
 
 enum {
     FC_OFFERS_SHEET_BYTES_MAX = 8 * 1024 * 1024,
@@ -32,5 +33,10 @@ bool fc_offers_query(struct fc_http_call *call, const char *name, char *out, siz
  * web page does. It uses the first supported language in `languages`, a comma-separated list. NULL
  * selects English. */
 struct fc_sheet_locale fc_offers_locale(const char *languages);
+
+/* Writes the labels that a change would end, for the editor to show before it is made. */
+void fc_offers_label_losses_json(struct fc_http_call *call, const struct fc_hash *participant,
+                                 struct fc_planned_change change, struct fc_json *json,
+                                 const char *name);
 
 #endif

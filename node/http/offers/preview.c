@@ -6,7 +6,6 @@
 #include "node/formats/input/documents.h"
 #include "node/http/offers/offers.h"
 #include "node/http/rows/sources.h"
-#include "node/http/v1/label_losses.h"
 #include "node/http/v1/v1.h"
 #include "store/util/json/json.h"
 
@@ -55,7 +54,7 @@ void fc_offers_post_preview(struct fc_http_call *call)
         const struct fc_planned_change change = {.kind = FC_OP_PUT,
                                                  .key_hash = fc_key_hash(fc_span_str(document.key)),
                                                  .document = files.content};
-        fc_api_label_losses_json(call, &participant, change, json, "ends_labels");
+        fc_offers_label_losses_json(call, &participant, change, json, "ends_labels");
     }
 
     fc_document_finish(&document);

@@ -10,8 +10,8 @@ enum {
     ROW_BODY_BYTES = 4096,
 };
 
-static const char *const sheet_parameters[] = {"language", "dates", "decimal", "force",
-                                               "plan",     "for",   "public",  nullptr};
+static const char *const sheet_parameters[] = {"language", "dates",  "decimal",    "force", "plan",
+                                               "for",      "public", "with_sizes", nullptr};
 static const char *const source_parameters[] = {"for", "public", nullptr};
 
 /* The columns are method, path, handler, largest body, flags and query parameters. */

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include "node/http/offers/offers.h"
-#include "node/http/offers/sheet_plan.h"
+#include "node/http/offers/upload_plan.h"
 #include "node/http/v1/own_offers.h"
 #include "node/http/v1/v1.h"
 #include "node/os/clock.h"
@@ -63,7 +63,7 @@ static void reply_with_file(struct fc_http_call *call)
         fc_http_fail(call, 422, "TOO_MANY",
                      "A download may have up to %d offers and %d MiB of descriptions. Ask the "
                      "operator to use fedcat export.",
-                     FC_PLAN_OFFERS_MAX, FC_PLAN_BYTES_MAX >> 20);
+                     FC_UPLOAD_OFFERS_MAX, FC_UPLOAD_BYTES_MAX >> 20);
     } else if (download->err != FC_OK) {
         fc_http_fail_err(call, download->err, "the sheet cannot be written");
     } else {
@@ -87,7 +87,7 @@ static enum fc_err add_entry(void *ctx, const struct fc_entry *entry)
     struct download *download = ctx;
     struct fc_buf content = {};
     download->count++;
-    if (download->count > FC_PLAN_OFFERS_MAX || download->bytes > FC_PLAN_BYTES_MAX)
+    if (download->count > FC_UPLOAD_OFFERS_MAX || download->bytes > FC_UPLOAD_BYTES_MAX)
         return FC_E_BOUND;
     download->last_key_hash = entry->key_hash;
 

@@ -6,6 +6,7 @@
 
 #include "node/http/server/http.h"
 #include "node/http/server/inside.h"
+#include "node/http/server/review.h"
 #include "node/os/clock.h"
 #include "node/state/access/privacy_state.h"
 #include "node/state/home/restored.h"
@@ -60,6 +61,7 @@ void fc_http_call_destroy(struct fc_http_call *call)
     fc_http_call_leave(call);
     if (call->queued) /* the client left before it could be told */
         fc_http_queue_drop(call->server->queue, call->queued);
+    fc_http_review_destroy(call->review);
     if (call->kept_destroy)
         call->kept_destroy(call->kept);
     for (size_t i = 0; i < call->header_count; i++)

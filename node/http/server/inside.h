@@ -133,6 +133,8 @@ struct fc_http_call {
     uint64_t wait_ms;
     uint64_t *delay_slot; /* in the server's `delayed`, while the call is delayed */
     uint64_t delayed_s;   /* so far */
+    struct fc_http_review *review; /* of fc_http_write; or NULL */
+    const struct fc_plan *plan; /* of that review, once it is complete; or NULL */
     void *kept;
     void (*kept_destroy)(void *kept);
 

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "node/http/server/inside.h"
+#include "node/control/change/plan.h"
 #include "node/os/gzip.h"
 #include "store/core/replica/damage.h"
 #include "store/index/postings/rebuild.h"
@@ -282,6 +283,8 @@ static void reply_fault(struct fc_http_call *call, unsigned status, const char *
     }
     if (protocol) {
         protocol->fault(json, detail);
+    } else if (call->plan) {
+        fc_plan_findings_json(json, call->plan);
     }
     fc_json_end(json);
     reply_json_as(call, status, protocol ? "application/json" : "application/problem+json", json);

@@ -1,4 +1,4 @@
-/* How a route changes a feed, and how the request says who may read the new document.
+/* How a request that changes a feed says who may read the new document.
  *
  * That "audience" is either everyone ("public=true") or one group ("for=GROUP"). A new document is
  * public by default, so a mistake such as "group=partners" would publish a confidential offer. The
@@ -33,13 +33,8 @@ bool fc_http_refuse_mistake_for_group(struct fc_http_call *call, struct fc_span 
                                       struct fc_span value);
 
 /* Answers 400 and returns true if the request says "public=false" and names no group. For routes
- * that preview or schedule a publication; fc_http_write calls it for the others. */
+ * that preview, upload or schedule a publication; fc_http_write calls it for the others. */
 bool fc_http_refuse_public_false(struct fc_http_call *call);
-
-/* Asks the daemon thread to make the change in the caller's name, and calls `then` with its
- * response. In `write.audience`, the handler sets only `otherwise`, which says what happens if the
- * request names no audience. The other members are filled in from the request. */
-void fc_http_write(struct fc_http_call *call, struct fc_write write, fc_http_then *then);
 
 /* Reads and checks the audience, and refuses parameters that the route does not list. The server
  * calls this before the handler; it may answer the call with 400. */

@@ -7,13 +7,14 @@
 
 #include "node/control/cli/bundle.h"
 #include "node/control/cli/cli.h"
+#include "node/control/render/label_text.h"
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
 #include "node/formats/input/documents.h"
 #include "node/http/server/keyless_members.h"
+#include "node/http/server/review.h"
 #include "node/http/server/rules.h"
 #include "node/http/syntax/text.h"
-#include "node/http/v1/label_losses.h"
 #include "node/http/v1/own_offers.h"
 #include "node/http/v1/v1.h"
 #include "store/model/description/compose/one_offer.h"
@@ -28,15 +29,7 @@ struct writing {
     char group[FC_RESTRICTED_NAME_BYTES_MAX + 1]; /* for the response */
     bool conditional;
     struct fc_message_condition condition;
-    struct fc_label_losses losses;
 };
-
-static void writing_destroy(void *kept)
-{
-    struct writing *writing = kept;
-    fc_label_losses_finish(&writing->losses);
-    free(writing);
-}
 
 static void refuse_condition(struct fc_http_call *call)
 {
@@ -45,9 +38,31 @@ static void refuse_condition(struct fc_http_call *call)
                  "nothing was changed.");
 }
 
+/* Whether the entry is already as the operation would leave it, as it is for a retry. */
+static bool has_result(const struct fc_own_feed *feed, const struct fc_own_offer *found,
+                       const struct writing *writing, const struct fc_op *op,
+                       const struct fc_content *content)
+{
+    const struct fc_entry *entry = &found->entry.entry;
+    struct fc_buf published = {};
+    if (!content)
+        return op->kind == FC_OP_STATUS && op->status == entry->status;
+    if (!fc_span_eq(found->group, fc_span_str(writing->group)) ||
+        !fc_span_eq(entry->media_type, op->media_type))
+        return false;
+    if (found->group.len > 0)
+        return fc_span_eq(found->document, content->bytes);
+    const bool is_same =
+        fc_replica_content(feed->replica, &feed->participant, &op->key_hash, &published) == FC_OK &&
+        fc_span_eq(fc_buf_span(&published), content->bytes);
+    fc_buf_finish(&published);
+    return is_same;
+}
+
 /* If-Match and If-None-Match (RFC 9110, 13.1), looked at here and, since others write meanwhile,
  * once more by the daemon, which is asked for the entry that was seen. False: answered. */
-static bool meets_condition(struct fc_http_call *call, struct writing *writing)
+static bool meets_condition(struct fc_http_call *call, struct writing *writing,
+ const struct fc_op *op, const struct fc_content *content)
 {
     const char *match = fc_http_header(call, "If-Match");
     const char *none = fc_http_header(call, "If-None-Match");
@@ -79,6 +94,7 @@ static bool meets_condition(struct fc_http_call *call, struct writing *writing)
             fc_api_entry_tag(&entry, tag);
         }
         met = (!match || fc_etag_listed_strongly(match, tag)) && !fc_etag_listed(none, tag);
+        met = met || (is_shown && has_result(&feed, &found, writing, op, content));
     }
     fc_buf_finish(&hold);
     if (err != FC_OK && err != FC_E_MISSING) {
@@ -120,7 +136,11 @@ static void then_authored(struct fc_http_call *call, enum fc_err code, struct fc
         fc_group_members_keyless_json(
             json, fc_http_warn_of_keyless(call, &writing->participant, writing->group));
     }
-    fc_label_losses_json(json, "ends_labels", &writing->losses);
+    fc_label_losses_json(json, "ends_labels", fc_http_label_losses(call));
+    fc_http_hazards_json(json, call);
+    if (fc_http_sizes_written(call) > 0) {
+        fc_json_uint(json, "sizes", fc_http_sizes_written(call));
+    }
     if (text.len > 0) {
         fc_json_span(json, "note", text);
     }
@@ -139,7 +159,7 @@ struct target {
 static void author(struct fc_http_call *call, const struct target *target, const struct fc_op *op,
                    const struct fc_content *content)
 {
-    struct writing *writing = fc_http_keep_new(call, sizeof *writing, writing_destroy);
+    struct writing *writing = fc_http_keep_new(call, sizeof *writing, free);
     if (!writing) {
         return;
     }
@@ -147,7 +167,7 @@ static void author(struct fc_http_call *call, const struct target *target, const
     if (content) {
         fc_http_resulting_group(call, target->group, writing->group);
     }
-    if (meets_condition(call, writing)) {
+    if (meets_condition(call, writing, op, content)) {
         const struct fc_write write = {.participant = target->participant,
                                        .audience.otherwise = target->otherwise,
                                        .ops = op,
@@ -156,9 +176,6 @@ static void author(struct fc_http_call *call, const struct target *target, const
                                        .content_count = content ? 1 : 0,
                                        .condition =
                                            writing->conditional ? &writing->condition : NULL};
-        const struct fc_planned_change change = {op->kind, op->key_hash,
-                                                 content ? content->bytes : fc_span(NULL, 0)};
-        fc_api_find_label_losses(call, &target->participant, change, &writing->losses);
         fc_http_write(call, write, then_authored);
     }
 }
@@ -422,7 +439,9 @@ static void post_record(struct fc_http_call *call)
     fc_buf_finish(&arguments);
 }
 
-static const char *const put_parameters[] = {"strict", "for", "public", NULL};
+static const char *const put_parameters[] = {"strict", "for",        "public", "review",
+                                             "force",  "with_sizes", NULL};
+static const char *const delete_parameters[] = {"review", "force", "with_sizes", NULL};
 
 static const struct fc_http_route routes[] = {
     {FC_HTTP_POST, "/v1/participants/{participant}/entries", post_entry, FC_CONTENT_BYTES_MAX,
@@ -432,7 +451,7 @@ static const struct fc_http_route routes[] = {
     {FC_HTTP_PUT, "/v1/participants/{participant}/entries/{key}", replace_entry,
      FC_CONTENT_BYTES_MAX, FC_HTTP_PUBLISHER, put_parameters},
     {FC_HTTP_DELETE, "/v1/participants/{participant}/entries/{key}", delete_entry, 0,
-     FC_HTTP_PUBLISHER},
+     FC_HTTP_PUBLISHER, delete_parameters},
     {FC_HTTP_PUT, "/v1/participants/{participant}/entries/{key}/status", put_status, 1024,
      FC_HTTP_PUBLISHER},
     {FC_HTTP_POST, "/v1/deltas", post_delta, FC_REQUEST_BYTES_MAX - 4096, FC_HTTP_SIGNED_BODY},

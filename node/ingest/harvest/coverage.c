@@ -229,8 +229,8 @@ enum fc_err fc_coverage_download(struct fc_coverage *coverage, struct fc_harvest
 
 void fc_coverage_note_held(struct fc_coverage *coverage)
 {
-    coverage->partial = true;
-    (void)snprintf(coverage->doubt, sizeof coverage->doubt, "a suspicious price was held");
+    if (!coverage->doubt[0])
+        (void)snprintf(coverage->doubt, sizeof coverage->doubt, "a change was held");
 }
 
 void fc_coverage_advance(const struct fc_coverage *coverage, struct fc_harvest_state *state,

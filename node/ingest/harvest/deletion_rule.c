@@ -293,27 +293,21 @@ static enum fc_err probe_missing(struct pass *pass)
 
 /* -- deleting ---------------------------------------------------------------------------------- */
 
-/* Divides the missing entries. Those to delete go to `gone`, and their hashes to `gone_keys`. The
- * others go to `kept`, unless they have merely expired, and their absences replace those in the
- * harvest state. */
-static enum fc_err partition_missing(struct pass *pass, bool may_delete,
-                                     struct fc_harvest_names *gone,
-                                     struct fc_harvest_keys *gone_keys,
-                                     struct fc_harvest_names *kept)
+/* The missing entries that are not in `deleted` go to `kept`, unless they have merely expired, and
+ * their absences replace those in the harvest state. */
+static enum fc_err keep_others(struct pass *pass, const struct fc_harvest_keys *deleted,
+                               struct fc_harvest_names *kept)
 {
     struct fc_absences *absences = &pass->absences;
     enum fc_err err = FC_OK;
     /* The list of absences is compacted in place. Until then, item i belongs to missing entry i. */
     absences->count = 0;
     for (size_t i = 0; i < pass->missing.count && err == FC_OK; i++) {
-        bool is_deleted = may_delete && absences->list[i].proven;
+        if (fc_harvest_keys_have(deleted, &absences->list[i].key))
+            continue;
         if (absences->list[i].proven || !do_records_expire(pass))
-            err =
-                fc_harvest_names_add(is_deleted ? gone : kept, fc_span_str(pass->missing.list[i]));
-        if (err == FC_OK && is_deleted)
-            err = fc_harvest_keys_add(gone_keys, &absences->list[i].key);
-        else
-            absences->list[absences->count++] = absences->list[i];
+            err = fc_harvest_names_add(kept, fc_span_str(pass->missing.list[i]));
+        absences->list[absences->count++] = absences->list[i];
     }
 
     if (absences->count > 1)
@@ -322,7 +316,38 @@ static enum fc_err partition_missing(struct pass *pass, bool may_delete,
     const struct fc_absences earlier = pass->rule->state->absences;
     pass->rule->state->absences = *absences;
     *absences = earlier;
-    fc_harvest_keys_sort(gone_keys);
+    return err;
+}
+
+static enum fc_err note_deleted(void *keys, const struct fc_change *change)
+{
+    return fc_harvest_keys_add(keys, &change->key_hash);
+}
+
+/* The review may still hold a deletion. */
+static enum fc_err send_deletions(const struct pass *pass, struct fc_harvest_keys *deleted,
+                                  struct fc_deletion_result *result)
+{
+    struct fc_harvest harvest = *pass->rule->harvest;
+    struct fc_batch *batch = nullptr;
+    harvest.input = FC_PLAN_DELETIONS;
+    harvest.findings = nullptr;
+    enum fc_err err = fc_harvest_begin_batch(
+        &harvest, (struct fc_batch_config){.ctx = harvest.ctx, .fault = harvest.fault}, &batch);
+    for (size_t i = 0; i < pass->missing.count && err == FC_OK; i++) {
+        const struct fc_absence *absence = &pass->absences.list[i];
+        if (absence->proven && !fc_change_review_needs(&harvest.publisher->review, &absence->key))
+            err = fc_batch_add_key(batch, pass->missing.list[i], 0);
+    }
+    if (err == FC_OK)
+        err = fc_batch_flush(batch);
+    if (batch) {
+        result->deleted = fc_batch_counts(batch).without_document;
+        const enum fc_err listed = fc_batch_each_deleted(batch, note_deleted, deleted);
+        err = err == FC_OK ? listed : err;
+    }
+    fc_batch_destroy(batch);
+    fc_harvest_keys_sort(deleted);
     return err;
 }
 
@@ -330,21 +355,19 @@ static enum fc_err delete_proven(struct pass *pass, bool may_delete,
                                  struct fc_deletion_result *result)
 {
     const struct fc_harvest *harvest = pass->rule->harvest;
-    struct fc_harvest_names gone = {};
     struct fc_harvest_keys gone_keys = {};
     size_t count = 0;
-    enum fc_err err = partition_missing(pass, may_delete, &gone, &gone_keys, &result->kept);
-    if (harvest->dry_run)
-        result->deleted = fc_harvest_preview_deletion(harvest->publisher, &gone);
-    else if (err == FC_OK && gone.count > 0)
-        err = fc_harvest_delete(harvest->publisher, &gone, &result->deleted);
+    enum fc_err err = FC_OK;
+    if (may_delete && pass->missing.count > 0)
+        err = send_deletions(pass, &gone_keys, result);
+    if (err == FC_OK)
+        err = keep_others(pass, &gone_keys, &result->kept);
 
     /* Remove the deleted keys from the source's key list. */
     for (size_t i = 0; i < harvest->now->count; i++)
         if (!fc_harvest_keys_have(&gone_keys, &harvest->now->list[i]))
             harvest->now->list[count++] = harvest->now->list[i];
     harvest->now->count = count;
-    fc_harvest_names_finish(&gone);
     free(gone_keys.list);
     return err;
 }
@@ -356,6 +379,9 @@ static void set_reason(const struct pass *pass, struct fc_deletion_result *resul
         reason = "more are missing than may be deleted at once";
     else if (pass->rule->coverage->doubt[0])
         reason = pass->rule->coverage->doubt;
+    else if (pass->rule->harvest->publisher->review.holds &
+             (FC_HAZARD_DUPLICATE | FC_HAZARD_ORPHANS))
+        reason = "a held change needs them, or another harvest must confirm the absence";
     else if (pass->live > 0)
         reason = "the source's list lacks records that it still serves at their own addresses";
     else if (pass->may_be_skipped && result->kept.count > 0)
@@ -367,13 +393,12 @@ static void set_reason(const struct pass *pass, struct fc_deletion_result *resul
  * expired do not count. */
 static bool is_within_limit(const struct pass *pass)
 {
-    struct fc_harvest limit = *pass->rule->harvest;
-    struct fc_harvest_counts counts = {.held = pass->held};
+    const struct fc_harvest *harvest = pass->rule->harvest;
+    uint64_t gone = 0;
     for (size_t i = 0; i < pass->absences.count; i++)
-        counts.gone += pass->absences.list[i].proven || !do_records_expire(pass);
-    /* The import ran with `keep` (delete nothing), which would skip the check of the limit. */
-    limit.keep = false;
-    return fc_harvest_may_delete(&limit, &counts);
+        gone += pass->absences.list[i].proven || !do_records_expire(pass);
+    return (harvest->publisher->review.accepted & FC_HAZARD_DELETES) ||
+           fc_deletion_limit_allows(&harvest->limit, gone, pass->held);
 }
 
 enum fc_err fc_deletion_rule_apply(const struct fc_deletion_rule *rule,

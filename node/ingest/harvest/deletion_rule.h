@@ -14,8 +14,8 @@
  * Absence does not count while the record's own address serves it, or while it may be a record that
  * was skipped without an identifier. It never counts in a source whose records expire.
  *
- * If more entries are missing than the limit allows (node/ingest/import/deletions.h), or a page is
- * missing, nothing is deleted. */
+ * If more entries are missing than the limit allows (node/control/change/deletion_limit.h), or a
+ * page is missing, nothing is deleted. */
 #ifndef FC_NODE_INGEST_HARVEST_DELETION_RULE_H
 #define FC_NODE_INGEST_HARVEST_DELETION_RULE_H
 

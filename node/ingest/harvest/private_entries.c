@@ -103,6 +103,7 @@ enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool an
                              .keep_keys = anonymous->keep_keys,
                              .ctx = anonymous->ctx,
                              .list.settings = anonymous->list.settings,
+                             .catalogue.is_reviewed = true,
                              .catalogue.audience_stated = true}; /* it is never public */
 
     enum fc_err err = fc_download_folder_create(folder);

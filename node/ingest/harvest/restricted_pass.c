@@ -143,6 +143,8 @@ static enum fc_err publish_to_group(struct fc_restricted_pass *pass, const struc
     harvest.absent = &absent;
     harvest.keep = true; /* only the deletion rule deletes */
     harvest.part = crawl->download.crawl.missing[0] || catalogue->pages.part;
+    harvest.input = catalogue->has_rows ? FC_PLAN_ROWS : FC_PLAN_RECORDS;
+    harvest.findings = &catalogue->findings;
     harvest.ctx = &errors;
     harvest.fault = report_entry_error;
     const struct fc_deletion_rule rule = {&harvest, &crawl->download, &crawl->coverage,
@@ -153,10 +155,10 @@ static enum fc_err publish_to_group(struct fc_restricted_pass *pass, const struc
         err = fc_signed_documents_publish(&harvest, catalogue->rdf, &pass->counts);
     else if (err == FC_OK)
         err = fc_harvest_run(&harvest, catalogue->rdf, &pass->counts);
-    if (plan->publisher->review.held > 0)
-        fc_coverage_note_held(&crawl->coverage);
     if (err == FC_OK)
         err = fc_deletion_rule_apply(&rule, &pass->deletion);
+    if (plan->publisher->review.held > 0)
+        fc_coverage_note_held(&crawl->coverage);
 
     pass->counts.deleted = pass->deletion.deleted;
     pass->bad_values = fc_rdf_diagnostics_count_lossy(&catalogue->odds);
@@ -216,9 +218,10 @@ enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass, const struct
 
     /* An offer can move to its new audience only if its record was read. If the source has a group,
      * the crawl with the credential reads the records. Otherwise the public pass does, and
-     * `plan->part` says that it missed some. */
+     * `plan->part` says that it missed some. A held record may not have moved. */
     const bool saw_all_records =
-        group ? pass->crawled && !pass->crawl.coverage.partial : !plan->part;
+        publisher->review.held == 0 &&
+        (group ? pass->crawled && !pass->crawl.coverage.partial : !plan->part);
     if (err == FC_OK && saw_all_records)
         /* Delete the source's offers that are still in a former group; fc_held_for_others lists the
          * offers outside the current one. */

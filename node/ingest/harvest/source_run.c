@@ -254,7 +254,8 @@ static enum fc_err harvest_and_confirm(struct fc_harvest_work *work)
     struct fc_harvest_counts *counts = &work->report.counts;
     enum fc_err err = harvest_once(work);
     for (unsigned harvests = 1;
-         harvests < HARVESTS_MAX && work->options->limited && !work->options->dry_run; harvests++) {
+         harvests < HARVESTS_MAX && work->options->limit.is_given && !work->options->dry_run;
+         harvests++) {
         const struct fc_harvest_counts earlier = *counts;
         if (err != FC_OK ||
             !(awaits_confirmation(&work->deletion, &work->coverage) ||

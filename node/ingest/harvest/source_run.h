@@ -14,12 +14,8 @@ struct fc_harvest_options {
     bool scheduled;
     bool is_unattended; /* its writes wait for the signing gate */
     bool takes_over;    /* take over entries that were published by hand */
-    /* Accept suspicious prices, and columns of a price list that have become empty. */
-    bool forces;
-    /* `limited` says that the operator gave `deletes_max`, the most entries that may be deleted.
-     * `percent` says that it is a percentage of the source's entries. */
-    bool limited, percent;
-    uint64_t deletes_max;
+    fc_hazards accepted;
+    struct fc_deletion_limit limit;
     struct fc_reporter reporter;
     void *ctx;
     /* Connects to the node in order to publish with the feed key named `as`, or the operator's if

@@ -119,7 +119,7 @@ enum fc_err fc_work_check_list(struct fc_harvest_work *work, bool *may_replace);
 enum fc_err fc_work_end_list(struct fc_harvest_work *work);
 
 /* Compares the list with the last harvest, and adds the warnings of drift.h to it. Returns
- * FC_E_FORMAT if a column that the last harvest filled is now empty throughout. */
+ * file errors. */
 enum fc_err fc_work_check_drift(struct fc_harvest_work *work, struct fc_price_list *list);
 
 /* Adds the records on which the mapping failed to the report. */

@@ -214,6 +214,7 @@ enum fc_err fc_work_crawl(struct fc_harvest_work *work)
     work->download.credential = filtered ? nullptr : work->credential;
     /* A spreadsheet can mark rows as restricted. Tell its converter whether the operator has
      * explicitly asked to publish everything. */
+    work->download.catalogue.is_reviewed = true;
     work->download.catalogue.audience_stated =
         source->publishes_marked_rows || source->access == FC_SOURCE_PUBLIC;
     /* A harvest of changes needs earlier entries to build on, and cannot be compared with a second

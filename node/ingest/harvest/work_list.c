@@ -1,21 +1,17 @@
-/* The steps that a harvest adds for a price list: loading its settings, refusing a list that has
- * changed its form or would replace another, and publishing its list entry. */
+/* The steps that a harvest adds for a price list: loading its settings, refusing a list that would
+ * replace another, and publishing its list entry. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 
 #include "node/formats/lists/drift.h"
 #include "node/ingest/harvest/work.h"
-#include "node/ingest/lists/guard.h"
 #include "node/ingest/lists/list_entries.h"
+#include "node/ingest/lists/overlap.h"
 #include "store/util/os/file.h"
 
-/* It lists the headings that the last harvest has filled. */
-static const char columns_file[] = "columns";
 /* It holds the number of records that the last harvest has skipped. */
 static const char skipped_file[] = "skipped";
-
-enum { COLUMNS_BYTES_MAX = 1024 * 1024 };
 
 /* A list is read in full each time, because that is what "checked" tells the buyer. */
 enum fc_err fc_work_load_list(struct fc_harvest_work *work)
@@ -51,64 +47,6 @@ static struct fc_price_list *fullest_list(struct fc_harvest_work *work)
     return work->nothing_public ? nullptr : &work->download.list;
 }
 
-static bool has_line(struct fc_span lines, struct fc_span wanted)
-{
-    while (lines.len > 0)
-        if (fc_span_eq(fc_span_take(&lines, '\n'), wanted))
-            return true;
-    return false;
-}
-
-/* A missing page or a failed record may explain an empty column, so that is reported first. */
-static enum fc_err refuse_empty_column(struct fc_harvest_work *work,
-                                       const struct fc_price_list *list, struct fc_span heading)
-{
-    const bool is_public = list == &work->download.list;
-    const char *missing =
-        is_public ? work->download.crawl.missing : work->restricted.crawl.download.crawl.missing;
-    if (missing[0])
-        return fc_error_set(&work->error, FC_E_FORMAT,
-                            "nothing was changed, because a page is missing: %s", missing);
-    if (work->options->forces)
-        return FC_OK;
-    if (is_public && list->failures.count > 0)
-        return fc_error_set(
-            &work->error, FC_E_FORMAT,
-            "nothing was changed, because %s has failed, and no other has \"%.*s\": %s",
-            list->failures.items[0].place, (int)heading.len, (const char *)heading.data,
-            list->failures.items[0].text);
-    return fc_error_set(&work->error, FC_E_FORMAT,
-                        "nothing was changed, because \"%.*s\" is now empty in every row, so the "
-                        "API may have changed. If that is right, run: fedcat source run %s --force",
-                        (int)heading.len, (const char *)heading.data, work->source->name);
-}
-
-/* Few rows have these, so it is no sign of a changed API if none has. */
-static bool may_become_empty(struct fc_span heading)
-{
-    static const char *const headings[] = {"Valid until", "Set-up fee", "Data transfers", nullptr};
-    return fc_span_is_one_of(heading, headings);
-}
-
-static enum fc_err check_columns(struct fc_harvest_work *work, const struct fc_price_list *list)
-{
-    char *path = fc_source_path(work->home, work->source->name, columns_file);
-    struct fc_buf before = {};
-    enum fc_err err = path ? fc_file_read(path, COLUMNS_BYTES_MAX, &before) : FC_E_NOMEM;
-    err = err == FC_E_MISSING ? FC_OK : err;
-    for (struct fc_span rest = fc_buf_span(&before); err == FC_OK && rest.len > 0;) {
-        const struct fc_span heading = fc_span_take(&rest, '\n');
-        if (!has_line(fc_buf_span(&list->columns), heading) && !may_become_empty(heading))
-            err = refuse_empty_column(work, list, heading);
-    }
-    if (err == FC_OK && !work->options->dry_run &&
-        !fc_span_eq(fc_buf_span(&before), fc_buf_span(&list->columns)))
-        err = fc_file_write(path, fc_buf_span(&list->columns), 0600, false);
-    fc_buf_finish(&before);
-    free(path);
-    return err;
-}
-
 static enum fc_err check_skipped(struct fc_harvest_work *work, struct fc_price_list *list)
 {
     char *path = fc_source_path(work->home, work->source->name, skipped_file);
@@ -133,23 +71,29 @@ static enum fc_err check_skipped(struct fc_harvest_work *work, struct fc_price_l
 enum fc_err fc_work_check_drift(struct fc_harvest_work *work, struct fc_price_list *list)
 {
     fc_list_drift_check_date(list, work->source->started_ms);
-    const enum fc_err err = check_columns(work, list);
-    return err == FC_OK ? check_skipped(work, list) : err;
+    return check_skipped(work, list);
 }
 
-static enum fc_err guard_download(struct fc_harvest_work *work, const struct fc_download *download,
+/* A source cannot share its keys, so the hazard "replaces" holds all of it. */
+static enum fc_err guard_download(struct fc_harvest_work *work, struct fc_download *download,
                                   bool *may_replace)
 {
-    const struct fc_list_guard guard = {.publisher = &work->publisher,
-                                        .list = &download->list,
-                                        .documents = download->catalogue.rdf,
-                                        .own = {&work->old_keys, &work->restricted.own_keys},
-                                        .other_sources = &work->other_sources,
-                                        .forces = work->options->takes_over};
-    bool is_own_list = false;
-    const enum fc_err err = fc_list_guard_check(&guard, &is_own_list, &work->error);
-    *may_replace = *may_replace && is_own_list;
-    return err;
+    struct fc_list_overlap overlap = {.publisher = &work->publisher,
+                                      .list = &download->list,
+                                      .documents = download->catalogue.rdf,
+                                      .own = {&work->old_keys, &work->restricted.own_keys},
+                                      .other_sources = &work->other_sources,
+                                      .findings = &download->catalogue.findings};
+    const enum fc_err err = fc_list_overlap_find(&overlap, &work->error);
+    *may_replace = *may_replace && overlap.has_own_keys;
+    if (err != FC_OK || overlap.replaced == 0)
+        return err;
+    return fc_error_set(
+        &work->error, FC_E_FORMAT,
+        "nothing was changed, because it would replace %" PRIu64 " %s of another "
+        "list. Give this list its own keys with --base, or replace them with source "
+        "run --take-over",
+        overlap.replaced, overlap.replaced == 1 ? "entry" : "entries");
 }
 
 enum fc_err fc_work_check_list(struct fc_harvest_work *work, bool *may_replace)

@@ -71,9 +71,6 @@ static enum fc_err import_rows(struct fc_harvest_work *work, struct fc_register_
 {
     const struct fc_harvest_options *options = work->options;
     const struct fc_price_list *list = &work->download.list;
-    const struct fc_harvest limit = {.limited = options->limited,
-                                     .percent = options->percent,
-                                     .deletes_max = options->deletes_max};
     struct mirroring mirroring = {work, FC_OK};
     const struct fc_register_import import = {.publisher = &work->publisher,
                                               .mirror_url = named_url(work->source),
@@ -84,7 +81,7 @@ static enum fc_err import_rows(struct fc_harvest_work *work, struct fc_register_
                                                           .problem = on_problem},
                                               .now_ms = fc_clock_wall_ms(),
                                               .dry_run = options->dry_run,
-                                              .limit = &limit,
+                                              .limit = &options->limit,
                                               .has_gaps = fc_work_lacks_public_page(work) ||
                                                           !fc_price_list_is_complete(list),
                                               .line = on_line,

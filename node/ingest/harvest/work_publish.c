@@ -84,9 +84,9 @@ static enum fc_err publish_records(struct fc_harvest_work *work)
         .keep = true, /* only the deletion rule deletes */
         .part = fc_work_lacks_public_page(work) || work->coverage.changes_only,
         .dry_run = options->dry_run,
-        .limited = options->limited,
-        .percent = options->percent,
-        .deletes_max = options->deletes_max,
+        .limit = options->limit,
+        .input = work->download.catalogue.has_rows ? FC_PLAN_ROWS : FC_PLAN_RECORDS,
+        .findings = &work->download.catalogue.findings,
         .ctx = work,
         .fault = record_entry_error,
     };
@@ -101,10 +101,10 @@ static enum fc_err publish_records(struct fc_harvest_work *work)
     if (err == FC_OK)
         err = import_entries(&harvest, work->download.catalogue.rdf, &work->report.counts);
     fc_report_end(&options->reporter);
-    if (work->publisher.review.held > 0)
-        fc_coverage_note_held(&work->coverage);
     if (err == FC_OK)
         err = delete_gone(work, &harvest);
+    if (work->publisher.review.held > 0)
+        fc_coverage_note_held(&work->coverage);
     return err;
 }
 
@@ -211,8 +211,10 @@ enum fc_err fc_work_connect(const struct fc_harvest_work *work, struct fc_publis
     const char *as = work->source->as[0] ? work->source->as : nullptr;
     const enum fc_err err = work->options->connect(work->options->ctx, as, publisher);
     publisher->is_unattended = work->options->is_unattended;
-    publisher->review =
-        (struct fc_review){.holds = !work->options->forces, .source = work->source->name};
+    publisher->review.source = work->source->name;
+    publisher->review.accepted = work->options->accepted;
+    if (work->options->takes_over)
+        publisher->review.accepted |= FC_HAZARD_REPLACES;
     return err;
 }
 
@@ -353,9 +355,7 @@ enum fc_err fc_work_publish_restricted(struct fc_harvest_work *work)
                                     .part = fc_work_lacks_public_page(work) ||
                                             work->coverage.changes_only,
                                     .dry_run = work->options->dry_run,
-                                    .limited = work->options->limited,
-                                    .percent = work->options->percent,
-                                    .deletes_max = work->options->deletes_max};
+                                    .limit = work->options->limit};
 
     /* The restricted pass must also skip every key that is public, in the source or in the feed. */
     enum fc_err err =

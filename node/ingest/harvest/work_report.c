@@ -28,6 +28,7 @@ static void set_counts(struct fc_harvest_work *work)
         .unchanged = from->unchanged,
         .deleted = from->deleted,
         .kept = work->deletion.too_many ? work->deletion.kept.count : 0,
+        .held = work->publisher.review.held,
         .missing = work->deletion.kept.count,
         .elsewhere = elsewhere,
         .failed = from->failed,
@@ -115,6 +116,17 @@ static void explain_unconfirmed_mirror(struct fc_harvest_work *work)
         fc_error_clear(&work->error);
 }
 
+static void explain_holds(struct fc_harvest_work *work)
+{
+    const struct fc_change_review *review = &work->publisher.review;
+    char options[FC_REVIEW_OPTION_BYTES];
+    (void)fc_error_set(&work->error, FC_OK,
+                       "it held %" PRIu64 " of its changes, for which fedcat source run %s gives "
+                       "the reasons. If they are right, run: fedcat source run %s %s",
+                       review->held, work->source->name, work->source->name,
+                       fc_change_review_source_options(review->holds, options));
+}
+
 /* After a successful harvest, writes the most important problem that the operator may need to fix
  * to `work->error`, or clears it if there is none. */
 static void explain_problem(struct fc_harvest_work *work)
@@ -133,11 +145,7 @@ static void explain_problem(struct fc_harvest_work *work)
                 ? "; entries of earlier harvests stay until fedcat delete removes them"
                 : "");
     else if (work->publisher.review.held > 0)
-        (void)fc_error_set(&work->error, FC_OK,
-                           "it held %" PRIu64
-                           " of its offers, because their new prices are suspicious. "
-                           "If those are right, run: fedcat source run %s --force",
-                           work->publisher.review.held, work->source->name);
+        explain_holds(work);
     else if (work->download.crawl.missing[0])
         (void)fc_error_set(&work->error, FC_OK, "a page is missing, so nothing was deleted: %s",
                            work->download.crawl.missing);
@@ -234,6 +242,7 @@ static enum fc_err write_report(struct fc_harvest_work *work)
     fc_json_uint(json, "pages_read", work->download.crawl.count);
     fc_json_uint(json, "entries", source->counts.entries);
     fc_json_uint(json, "kept", source->counts.kept);
+    fc_json_uint(json, "held", source->counts.held);
     fc_json_uint(json, "elsewhere", source->counts.elsewhere);
     fc_json_uint(json, "held_back", source->counts.held_back);
     fc_json_uint(json, "reduced", source->counts.reduced);

@@ -27,9 +27,11 @@ static enum fc_err keep_document(void *rdf, const char *key, struct fc_span docu
     return fc_newest_put(rdf, key, document);
 }
 
-static struct fc_list_sink sink_into(const struct fc_catalogue *catalogue)
+static struct fc_list_sink sink_into(struct fc_catalogue *catalogue)
 {
-    return (struct fc_list_sink){catalogue->rdf, keep_document, catalogue->audience_stated};
+    catalogue->has_rows = true;
+    return (struct fc_list_sink){catalogue->rdf, keep_document, catalogue->audience_stated,
+                                 catalogue->is_reviewed ? &catalogue->findings : nullptr};
 }
 
 /* A record that has failed may be any of the source's entries, so none is deleted. */

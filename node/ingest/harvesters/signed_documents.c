@@ -5,7 +5,7 @@
 #include "node/formats/input/documents.h"
 #include "node/formats/sheet/sheet.h"
 #include "node/ingest/crawl/newest.h"
-#include "node/ingest/publish/batch.h"
+#include "node/ingest/import/compare.h"
 #include "node/ingest/publish/existing_entries.h"
 
 enum fc_err fc_signed_documents_add(struct fc_catalogue *catalogue, const char *place,
@@ -47,7 +47,8 @@ struct publish_run {
     struct fc_harvest_counts *counts;
     struct fc_harvest_keys listed; /* the source's current keys */
     struct fc_batch *batch;        /* collects the documents and signs them as deltas */
-    uint64_t done;                 /* documents handled, for the progress display */
+    struct fc_feed_comparison *compare;
+    uint64_t done; /* documents handled, for the progress display */
 };
 
 static enum fc_err collect_key(void *ctx, const char *key, struct fc_span bytes)
@@ -58,15 +59,15 @@ static enum fc_err collect_key(void *ctx, const char *key, struct fc_span bytes)
     return fc_harvest_keys_add(&run->listed, &key_hash);
 }
 
-/* Called for each entry of the feed. An entry of this source is counted in `held`. If the source no
- * longer lists the entry, it is also counted in `gone` and added to `harvest->absent`. */
+/* Called for each entry of the feed. An entry of this source is counted in `earlier`. If the source
+ * no longer lists the entry, it is also counted in `gone` and added to `harvest->absent`. */
 static enum fc_err check_feed_entry(void *ctx, const struct fc_message_entry *entry)
 {
     struct publish_run *run = ctx;
     const struct fc_hash *key_hash = &entry->entry.key_hash;
     if (!fc_harvest_keys_have(run->harvest->mine, key_hash))
         return FC_OK;
-    run->counts->held++;
+    run->counts->earlier++;
     if (fc_harvest_keys_have(&run->listed, key_hash))
         return FC_OK;
     run->counts->gone++;
@@ -82,88 +83,70 @@ static void on_rejected(void *ctx, const char *key, const char *text)
 }
 
 /* A document that was made from a row has been checked already. */
-static enum fc_err add_to_batch(struct fc_batch *batch, const char *key, struct fc_span bytes,
-                                enum fc_batch_effect effect)
+static enum fc_err add_to_batch(struct fc_batch *batch, const char *key, struct fc_span bytes)
 {
     struct fc_document document;
     if (!fc_sheet_listed_document(bytes) ||
         fc_document_identify(bytes, &document, nullptr) != FC_OK)
-        return fc_batch_add_counted(batch, key, bytes, nullptr, effect);
-    const enum fc_err err = fc_batch_add_counted(
+        return fc_batch_add(batch, key, bytes);
+    const enum fc_err err = fc_batch_add_read(
         batch, key, bytes,
-        &(struct fc_document){.key = document.key, .media_type = document.media_type}, effect);
+        &(struct fc_document){.key = document.key, .media_type = document.media_type});
     fc_document_finish(&document);
     return err;
 }
 
-/* Sets `*is_held`, and then counts and reports the document as failed. */
-static enum fc_err review_document(struct publish_run *run, const struct fc_reviewed_offer *offer,
-                                   bool *is_held)
-{
-    const struct fc_harvest *harvest = run->harvest;
-    struct fc_error reason;
-    const enum fc_err err = fc_review_offer(harvest->publisher, offer, &reason);
-    *is_held = err == FC_E_DENIED;
-    if (!*is_held)
-        return err;
-    run->counts->failed++;
-    harvest->fault(harvest->ctx, offer->key, reason.text);
-    return FC_OK;
-}
-
-static enum fc_err publish_document(void *ctx, const char *key, struct fc_span bytes)
+static enum fc_err on_compared(void *ctx, const struct fc_compared *compared)
 {
     struct publish_run *run = ctx;
-    const struct fc_harvest *harvest = run->harvest;
-    const struct fc_publisher *publisher = harvest->publisher;
-    const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
-    struct fc_buf existing = {};
-    fc_report_step(&publisher->reporter, ++run->done, run->listed.count);
-    if (fc_harvest_keys_have(harvest->others, &key_hash)) {
-        run->counts->elsewhere++;
-        return FC_OK;
-    }
-
-    enum fc_err err = fc_held_content(publisher, &key_hash, &existing);
-    bool is_in_feed = err == FC_OK, same = is_in_feed && fc_span_eq(fc_buf_span(&existing), bytes);
-    bool is_held = false;
-    if (is_in_feed && !same) {
-        const struct fc_reviewed_offer offer = {key, fc_buf_span(&existing), bytes,
-                                                harvest->dry_run};
-        err = review_document(run, &offer, &is_held);
-    }
-    fc_buf_finish(&existing);
-    if (err != FC_OK && err != FC_E_MISSING && err != FC_E_WITHHELD)
+    const struct fc_hash key_hash = fc_key_hash(fc_span_str(compared->key));
+    run->counts->unchanged += compared->same;
+    const enum fc_err err = compared->same
+                                ? fc_plan_keep(fc_batch_plan(run->batch), &key_hash)
+                                : add_to_batch(run->batch, compared->key, compared->document);
+    if (err != FC_OK || !run->harvest->now)
         return err;
-    if (is_held)
-        return harvest->now ? fc_harvest_keys_add(harvest->now, &key_hash) : FC_OK;
+    return fc_harvest_keys_add(run->harvest->now, &key_hash);
+}
 
-    err = FC_OK;
-    if (same)
-        run->counts->unchanged++;
-    else if (!harvest->dry_run)
-        err = add_to_batch(run->batch, key, bytes, is_in_feed ? FC_BATCH_CHANGED : FC_BATCH_FRESH);
-    else if (is_in_feed)
-        run->counts->changed++;
-    else
-        run->counts->fresh++;
-    if (err == FC_OK && harvest->now)
-        err = fc_harvest_keys_add(harvest->now, &key_hash);
+static enum fc_err compare_document(void *ctx, const char *key, struct fc_span bytes)
+{
+    struct publish_run *run = ctx;
+    const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
+    fc_report_step(&run->harvest->publisher->reporter, ++run->done, run->listed.count);
+    if (!fc_harvest_keys_have(run->harvest->others, &key_hash))
+        return fc_compare_add(run->compare, key, bytes, nullptr);
+    run->counts->elsewhere++;
+    return fc_plan_keep(fc_batch_plan(run->batch), &key_hash);
+}
+
+static enum fc_err publish_all(struct publish_run *run, const struct fc_rdf *rdf,
+                               const struct fc_harvest_names *gone)
+{
+    const struct fc_harvest *harvest = run->harvest;
+    const struct fc_compare_plan comparison = {
+        .publisher = harvest->publisher, .ctx = run, .each = on_compared};
+    enum fc_err err = fc_harvest_begin_batch(
+        harvest, (struct fc_batch_config){.ctx = run, .fault = on_rejected}, &run->batch);
+    if (err == FC_OK)
+        err = fc_harvest_plan_deletions(harvest, run->batch, gone, run->counts);
+    if (err == FC_OK)
+        err = fc_compare_create(&comparison, &run->compare);
+    if (err == FC_OK)
+        err = fc_newest_each(rdf, run, compare_document);
+    if (err == FC_OK)
+        err = fc_compare_flush(run->compare);
+    err = fc_harvest_end_batch(harvest, run->batch, err, run->counts);
+    fc_compare_destroy(run->compare);
+    fc_batch_destroy(run->batch);
     return err;
 }
 
-static enum fc_err publish_all(struct publish_run *run, const struct fc_rdf *rdf)
+enum fc_err fc_signed_documents_import(const struct fc_harvest *harvest, const struct fc_rdf *rdf,
+                                       const struct fc_harvest_names *gone,
+                                       struct fc_harvest_counts *counts)
 {
-    const struct fc_batch_config config = {.ops_max = run->harvest->publisher->ops_max,
-                                           .publisher = run->harvest->publisher,
-                                           .ctx = run,
-                                           .fault = on_rejected};
-    enum fc_err err = fc_batch_create(&config, &run->batch);
-    if (err == FC_OK)
-        err = fc_newest_each(rdf, run, publish_document);
-    err = fc_harvest_end_batch(run->batch, err, run->counts);
-    fc_batch_destroy(run->batch);
-    return err;
+    return publish_all(&(struct publish_run){.harvest = harvest, .counts = counts}, rdf, gone);
 }
 
 /* Adds the source's earlier keys to its new key list. An entry that it no longer lists still
@@ -193,7 +176,7 @@ enum fc_err fc_signed_documents_publish(const struct fc_harvest *harvest, const 
         err = FC_OK;
     fc_harvest_keys_sort(harvest->absent);
     if (err == FC_OK)
-        err = publish_all(&run, rdf);
+        err = publish_all(&run, rdf, &(struct fc_harvest_names){});
     if (err == FC_OK)
         err = keep_earlier_keys(&run);
     free(run.listed.list);

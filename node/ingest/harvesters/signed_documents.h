@@ -20,5 +20,9 @@ enum fc_err fc_signed_documents_add(struct fc_catalogue *catalogue, const char *
  * `rdf`. */
 enum fc_err fc_signed_documents_publish(const struct fc_harvest *harvest, const struct fc_rdf *rdf,
                                         struct fc_harvest_counts *counts);
+/* The same without a source's keys. It also deletes `gone`, of `counts->earlier` entries. */
+enum fc_err fc_signed_documents_import(const struct fc_harvest *harvest, const struct fc_rdf *rdf,
+                                       const struct fc_harvest_names *gone,
+                                       struct fc_harvest_counts *counts);
 
 #endif

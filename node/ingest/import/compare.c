@@ -4,13 +4,11 @@
 #include <string.h>
 
 #include "node/ingest/publish/existing_entries.h"
-#include "store/core/record/part.h"
 
 enum { BATCH_ITEMS = 256, BATCH_BYTES = 1024 * 1024 }; /* per batch */
 
 struct item {
     size_t key, document, document_len; /* offsets into the texts */
-    struct fc_buf published;            /* see struct fc_compared */
     void *attachment;
     enum fc_err lookup_err;
     bool same;
@@ -38,11 +36,9 @@ enum fc_err fc_compare_create(const struct fc_compare_plan *plan,
 
 static void clear(struct fc_feed_comparison *compare)
 {
-    for (size_t i = 0; i < compare->count; i++) {
-        fc_buf_finish(&compare->items[i].published);
+    for (size_t i = 0; i < compare->count; i++)
         if (compare->items[i].attachment)
             compare->plan.free_attachment(compare->items[i].attachment);
-    }
     compare->count = compare->lookup_count = 0;
     fc_buf_clear(&compare->texts);
 }
@@ -66,9 +62,6 @@ static void set_result(struct fc_feed_comparison *compare, struct item *item, en
 {
     item->lookup_err = code;
     item->same = code == FC_OK && fc_span_eq(content, document_of(compare, item));
-    if (code == FC_OK && !item->same &&
-        !fc_part_is(fc_span_str((const char *)compare->texts.data + item->key)))
-        fc_buf_append(&item->published, content.data, content.len);
 }
 
 static enum fc_err on_content(void *ctx, size_t index, enum fc_err code, struct fc_span content)
@@ -122,15 +115,12 @@ enum fc_err fc_compare_flush(struct fc_feed_comparison *compare)
     for (size_t i = 0; i < compare->count && err == FC_OK; i++) {
         struct item *item = &compare->items[i];
         err = retry_lookup(compare, item);
-        if (err == FC_OK)
-            err = fc_buf_check(&item->published);
         const struct fc_compared compared = {
             .key = (const char *)compare->texts.data + item->key,
             .document = document_of(compare, item),
             .attachment = item->attachment,
             .lookup_err = item->lookup_err,
             .same = item->same,
-            .published = fc_buf_span(&item->published),
         };
         if (err == FC_OK) {
             item->attachment = nullptr;

@@ -13,7 +13,6 @@ struct fc_compared { /* strings are borrowed for the call */
     void *attachment;
     enum fc_err lookup_err; /* FC_OK, or FC_E_MISSING or FC_E_WITHHELD if the key has no content */
     bool same;              /* the stored bytes are identical */
-    struct fc_span published; /* the stored bytes, if they differ and the entry is not a part */
 };
 
 struct fc_compare_plan {

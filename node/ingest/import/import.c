@@ -35,7 +35,6 @@ static bool is_still_there(const struct fc_harvesting *run, const char *key)
 static enum fc_err look_at(void *ctx, const struct fc_message_entry *entry)
 {
     struct fc_harvesting *run = ctx;
-    struct fc_buf content = {0};
     if (fc_harvest_keys_add(&run->there, &entry->entry.key_hash) != FC_OK)
         return FC_E_NOMEM;
     if (fc_harvest_memory_see(run->memory, entry) != FC_OK)
@@ -45,25 +44,64 @@ static enum fc_err look_at(void *ctx, const struct fc_message_entry *entry)
         return FC_OK;
     if (fc_part_is(entry->entry.key))
         return fc_harvest_names_add(&run->parts, entry->entry.key);
-    char *key = (char *)fc_span_dup(entry->entry.key);
-    if (!key)
-        return FC_E_NOMEM;
-    bool still = is_still_there(run, key);
-    free(key);
-    if (still) {
-        run->counts->held++;
-        return fc_harvesting_note(run, &entry->entry.key_hash);
-    }
-    enum fc_err err = fc_held_content(run->harvest->publisher, &entry->entry.key_hash, &content);
+    char key[FC_KEY_BYTES_MAX + 1];
+    *(char *)mempcpy(key, entry->entry.key.data, entry->entry.key.len) = 0;
+    if (!is_still_there(run, key))
+        return fc_harvest_keys_add(&run->unlisted, &entry->entry.key_hash);
+    run->counts->earlier++;
+    return fc_harvesting_note(run, &entry->entry.key_hash);
+}
+
+static enum fc_err note_if_gone(void *ctx, size_t index, const struct fc_feed_item *item)
+{
+    struct fc_harvesting *run = ctx;
+    (void)index;
     /* A source knows its own keys, so it does not need a document that a takedown has erased. */
-    if (err == FC_OK ? fc_dcat_is_split(fc_buf_span(&content))
-                     : err == FC_E_WITHHELD && run->harvest->mine) {
-        run->counts->held++;
-        run->counts->gone++;
-        err = fc_harvest_names_add(&run->gone, entry->entry.key);
-    }
-    fc_buf_finish(&content);
-    return err == FC_E_MISSING || err == FC_E_WITHHELD ? FC_OK : err;
+    if (!item || !(item->document.len > 0 ? fc_dcat_is_split(item->document) : !!run->harvest->mine))
+        return FC_OK;
+    run->counts->earlier++;
+    run->counts->gone++;
+    return fc_harvest_names_add(&run->gone, fc_span_str(item->key));
+}
+
+/* Leaves out what the index knows to be from no import, such as the sizes of a price list. */
+static enum fc_err keep_imported(struct fc_plan_feed *feed, struct fc_harvest_keys *keys)
+{
+    struct fc_buf found = {0};
+    size_t kept = 0;
+    enum fc_err err = fc_plan_feed_look_up(feed, FC_LOOKUP_IMPORTED, (uint32_t[]){1}, 1, &found);
+    struct fc_harvest_keys imported = {(struct fc_hash *)(void *)found.data,
+                                       found.len / sizeof(struct fc_hash)};
+    fc_harvest_keys_sort(&imported);
+    for (size_t i = 0; i < keys->count; i++)
+        if (fc_harvest_keys_have(&imported, &keys->list[i]))
+            keys->list[kept++] = keys->list[i];
+    keys->count = kept;
+    fc_buf_finish(&found);
+    return err;
+}
+
+static enum fc_err ask_node(void *client, enum fc_verb verb, struct fc_buf *arguments,
+                            struct fc_unpack *answer)
+{
+    return fc_client_call(client, verb, arguments, answer);
+}
+
+static enum fc_err find_gone(struct fc_harvesting *run)
+{
+    const struct fc_publisher *publisher = run->harvest->publisher;
+    struct fc_harvest_keys *unlisted = &run->unlisted;
+    struct fc_plan_feed *feed = NULL;
+    if (unlisted->count == 0)
+        return FC_OK;
+    enum fc_err err = fc_plan_feed_open(ask_node, publisher->client, &publisher->participant, &feed);
+    if (err == FC_OK && !run->harvest->mine && !publisher->audience.group &&
+        unlisted->count > run->total)
+        err = keep_imported(feed, unlisted);
+    if (err == FC_OK)
+        err = fc_plan_feed_read(feed, unlisted->list, unlisted->count, note_if_gone, run);
+    fc_plan_feed_close(feed);
+    return err;
 }
 
 /* Whether nothing leads to a part any more: its dataset has others now, or is gone. One that could
@@ -85,8 +123,9 @@ static enum fc_err delete_parts(struct fc_harvesting *run)
     struct fc_harvest_keys gone = {0};
     uint64_t deleted = 0;
     enum fc_err err = FC_OK;
-    for (size_t i = 0; i < run->gone.count && err == FC_OK; i++) {
-        struct fc_hash key_hash = fc_key_hash(fc_span_str(run->gone.list[i]));
+    const struct fc_harvest_names *wholes = run->harvest->deleted;
+    for (size_t i = 0; wholes && i < wholes->count && err == FC_OK; i++) {
+        struct fc_hash key_hash = fc_key_hash(fc_span_str(wholes->list[i]));
         err = fc_harvest_keys_add(&gone, &key_hash);
     }
     fc_harvest_keys_sort(&gone);
@@ -137,23 +176,21 @@ static enum fc_err look_at_feed(struct fc_harvesting *run)
         return err;
     fc_harvest_keys_sort(&run->there);
     fc_harvest_memory_seen(run->memory);
-    return FC_OK;
+    return find_gone(run);
 }
 
-/* A prefix or a limit says what belongs to the catalogue. An empty catalogue is left to the limit,
- * which refuses it. */
+/* A prefix says what belongs to the catalogue. */
 static enum fc_err spare_other_catalogues(struct fc_harvesting *run)
 {
     const struct fc_harvest *harvest = run->harvest;
     struct fc_harvest_counts *counts = run->counts;
-    if (harvest->keep || harvest->prefix || harvest->limited || counts->gone == 0 ||
-        (run->total == 0 && counts->gone == counts->held))
+    if (harvest->keep || harvest->prefix || counts->gone == 0)
         return FC_OK;
     enum fc_err err =
         fc_attribution_divide(harvest->publisher, run->rdf, &run->gone, harvest->unattributed);
     fc_harvest_names_sort(harvest->unattributed);
     counts->gone -= harvest->unattributed->count;
-    counts->held -= harvest->unattributed->count;
+    counts->earlier -= harvest->unattributed->count;
     return err;
 }
 
@@ -167,34 +204,22 @@ enum fc_err fc_harvest_run(const struct fc_harvest *harvest, const struct fc_rdf
     enum fc_err err = note_listed(&run);
     if (err == FC_OK && !harvest->part)
         err = look_at_feed(&run);
-    bool keep = harvest->keep;
     if (err == FC_OK)
         err = spare_other_catalogues(&run);
-    if (!keep)
-        fc_harvest_names_sort(&run.gone);
-    if (err == FC_OK && !fc_harvest_may_delete(harvest, counts))
-        err = FC_E_DENIED;
+    fc_harvest_names_sort(&run.gone);
     if (err == FC_OK)
         err = fc_harvesting_put(&run);
-    /* A held price casts doubt on the whole catalogue, so nothing is deleted. */
-    const bool has_held = publisher->review.held > 0;
-    keep = keep || has_held;
     /* The cache would reveal the keys of restricted offers to anyone who can guess them. */
     if (err == FC_OK && run.memory && !harvest->dry_run && !publisher->audience.group)
         fc_harvest_memory_save(run.memory);
-    if (err == FC_OK && !keep && harvest->dry_run)
-        counts->deleted = fc_harvest_preview_deletion(publisher, &run.gone);
-    else if (err == FC_OK && !keep)
-        err = fc_harvest_delete(publisher, &run.gone, &counts->deleted);
-    if (err == FC_OK && !has_held) /* the node has deleted those that a document named */
+    /* The node has deleted the parts that a document named. */
+    if (err == FC_OK && !publisher->review.has_stopped)
         err = delete_parts(&run);
     if (err == FC_OK)
-        err = note_kept(&run, keep);
+        err = note_kept(&run, harvest->keep);
     fc_harvest_memory_close(run.memory);
-    if (keep)
-        fc_harvest_names_finish(&run.gone);
-    else
-        *harvest->deleted = run.gone;
+    fc_harvest_names_finish(&run.gone);
+    free(run.unlisted.list);
     fc_harvest_names_finish(&run.parts);
     free(run.given.list);
     free(run.there.list);

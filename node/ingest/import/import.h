@@ -6,15 +6,9 @@
 #include "node/control/cli/faults.h"
 #include "node/formats/dcat_import/catalogue.h"
 #include "node/ingest/import/harvest_keys.h"
-#include "node/ingest/publish/publisher.h"
+#include "node/ingest/publish/batch.h"
 #include "store/rdf/graph/rdf.h"
 
-enum {
-    FC_HARVEST_DELETES_FREE = 10,    /* entries that may go without being asked for */
-    FC_HARVEST_DELETES_PERCENT = 10, /* or this share of those the catalogue had */
-};
-
-struct fc_batch;
 
 struct fc_harvest {
     struct fc_publisher *publisher;
@@ -30,26 +24,33 @@ struct fc_harvest {
     bool keep;    /* nothing is deleted */
     bool part;    /* the graph is a part of the catalogue: of the rest it says nothing */
     bool dry_run; /* nothing is signed */
-    bool limited; /* `deletes_max` was given */
-    uint64_t deletes_max;
-    bool percent; /* of those the catalogue had */
+    struct fc_deletion_limit limit;
+    enum fc_plan_input input;
+    const struct fc_hazard_findings *findings; /* of the input's reader; may be NULL */
+    bool edits_restricted; /* one of its entries seems to be a restricted offer under another key */
     void *ctx;
     void (*fault)(void *ctx, const char *name, const char *text);
 };
 struct fc_harvest_counts {
     uint64_t fresh, changed, unchanged, deleted, failed;
-    uint64_t held;      /* entries of this catalogue in the feed before */
+    uint64_t earlier;   /* entries of this catalogue in the feed before */
     uint64_t gone;      /* of those, no longer in the catalogue */
     uint64_t elsewhere; /* entries that another catalogue brings */
 };
-/* Ends the batch like fc_batch_end, and adds what it has stored to `counts`. `batch` may be NULL if
- * `err` is an error. */
-enum fc_err fc_harvest_end_batch(struct fc_batch *batch, enum fc_err err,
-                                 struct fc_harvest_counts *counts);
+/* Creates a batch whose review suits the import. `config` has the caller's callbacks. */
+enum fc_err fc_harvest_begin_batch(const struct fc_harvest *harvest, struct fc_batch_config config,
+                                   struct fc_batch **batch);
+/* Adds the deletion of the entries that are gone, within the import's limit. */
+enum fc_err fc_harvest_plan_deletions(const struct fc_harvest *harvest, struct fc_batch *batch,
+                                      const struct fc_harvest_names *gone,
+                                      const struct fc_harvest_counts *counts);
+/* Ends the batch like fc_batch_end, and adds what it has stored to `counts` and `harvest->deleted`.
+ * A held change does not make its key the catalogue's. `batch` may be NULL if `err` is an error. */
+enum fc_err fc_harvest_end_batch(const struct fc_harvest *harvest, struct fc_batch *batch,
+                                 enum fc_err err, struct fc_harvest_counts *counts);
 
-/* Without a prefix or a limit, only this catalogue's entries are deleted
- * (node/ingest/import/attribution.h). FC_E_DENIED: more entries would go than the limit allows, and
- * nothing was done; otherwise errors of the calls to the node. The graph is sorted. Entries that
+/* Without a prefix, only this catalogue's entries are deleted
+ * (node/ingest/import/attribution.h). Errors are those of the calls to the node. The graph is sorted. Entries that
  * were published in another way than by an import are never deleted, nor are those that the
  * catalogue still lists. */
 enum fc_err fc_harvest_run(const struct fc_harvest *harvest, const struct fc_rdf *rdf,

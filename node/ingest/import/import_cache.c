@@ -196,15 +196,18 @@ void fc_harvest_memory_save(struct fc_harvest_memory *cache)
 
 /* -- the feed's entries ------------------------------------------------------------------------ */
 
-/* Adds a row to `in_feed` for an entry of the feed. An entry whose document cannot be read gets the
- * version 0, so that it never counts as cached. */
-enum fc_err fc_harvest_memory_see(void *ctx, const struct fc_message_entry *entry)
+enum fc_err fc_harvest_memory_add(struct fc_harvest_memory *cache, const struct fc_hash *key_hash,
+                                  fc_version version)
 {
-    struct fc_harvest_memory *cache = ctx;
-    bool is_readable = entry->entry.state == FC_CONTENT_PRESENT && !entry->hidden;
-    const struct row row = {.key = shorten(&entry->entry.key_hash),
-                            .version = is_readable ? entry->entry.version : 0};
-    return add_row(&cache->in_feed, &row);
+    return add_row(&cache->in_feed, &(struct row){.key = shorten(key_hash), .version = version});
+}
+
+/* An entry whose document cannot be read gets the version 0, so that it never counts as cached. */
+enum fc_err fc_harvest_memory_see(void *cache, const struct fc_message_entry *entry)
+{
+    const bool is_readable = entry->entry.state == FC_CONTENT_PRESENT && !entry->hidden;
+    return fc_harvest_memory_add(cache, &entry->entry.key_hash,
+                                 is_readable ? entry->entry.version : 0);
 }
 
 /* Ends the scan of the feed. Walks the sorted rows of `in_feed` and of the file together, and

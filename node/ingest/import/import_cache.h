@@ -21,6 +21,9 @@ void fc_harvest_memory_close(struct fc_harvest_memory *cache); /* NULL is fine *
 /* Tells the cache about an entry that the feed has now. Call this for every entry before using the
  * cache. Fails only with FC_E_NOMEM. */
 enum fc_err fc_harvest_memory_see(void *cache, const struct fc_message_entry *entry);
+/* The same from a key hash and a version, which is 0 if the document cannot be read. */
+enum fc_err fc_harvest_memory_add(struct fc_harvest_memory *cache, const struct fc_hash *key_hash,
+                                  fc_version version);
 /* Ends that scan of the feed. The cache keeps what it knows only about entries that have not
  * changed since it was saved. */
 void fc_harvest_memory_seen(struct fc_harvest_memory *cache);

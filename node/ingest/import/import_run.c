@@ -4,7 +4,7 @@
  * 1. is_cached: if the import cache (`run->memory`) knows its statements, it is not even built.
  * 2. read_ahead: a worker thread parses it if its key is not in the feed (`run->there`).
  * 3. on_prepared_document: in order again, it is queued for comparison with the feed.
- * 4. on_compared: if it is new, or changed and not held by the review, it joins the batch.
+ * 4. on_compared: if it is new or changed, it joins the batch, which reviews it.
  * 5. send_delta: the batch's own thread publishes it.
  *
  * In `run->harvest`, `now` collects this catalogue's keys, `others` are keys to leave alone, and
@@ -18,6 +18,7 @@
 #include "node/formats/dcat_import/split.h"
 #include "node/formats/restricted/restricted.h"
 #include "store/core/record/part.h"
+#include "store/util/sorted.h"
 
 /* Whether the key has the import's prefix, if there is one. */
 bool fc_harvesting_has(const struct fc_harvest *harvest, struct fc_span key)
@@ -136,20 +137,13 @@ static enum fc_err publish_document(struct fc_harvesting *run, const struct fc_c
         return FC_OK;
     }
 
-    unsigned effects = 0;
-    if (!fc_part_is(fc_span_str(iri)))
-        effects = compared->lookup_err == FC_OK ? FC_BATCH_CHANGED : FC_BATCH_FRESH;
+    enum fc_err err;
+    if (compared->lookup_err == FC_E_MISSING && run->memory &&
+        !fc_harvest_keys_have(&run->there, &key_hash))
+        err = fc_batch_add_absent(run->batch, iri, compared->document, &prepared->metadata);
+    else
+        err = fc_batch_add_read(run->batch, iri, compared->document, &prepared->metadata);
 
-    enum fc_err err = FC_OK;
-    if (run->harvest->dry_run) {
-        run->counts->fresh += effects == FC_BATCH_FRESH;
-        run->counts->changed += effects == FC_BATCH_CHANGED;
-        run->harvest->publisher->filter_notes.lists_all = true;
-        fc_batch_warn(run->batch, iri, &prepared->metadata);
-    } else {
-        err =
-            fc_batch_add_counted(run->batch, iri, compared->document, &prepared->metadata, effects);
-    }
     /* Only a document that went through read_ahead has an attachment, and thus a valid `source`. */
     if (err == FC_OK && run->memory && compared->attachment)
         err = fc_harvest_memory_note_publishing(run->memory, &key_hash, &prepared->source);
@@ -185,55 +179,12 @@ static enum fc_err read_and_publish(void *ctx, const struct fc_compared *compare
     return err;
 }
 
-static enum fc_err on_changed_part(struct fc_harvesting *run, const struct fc_compared *part)
-{
-    const struct fc_publisher *publisher = run->harvest->publisher;
-    bool waits = false;
-    enum fc_err err = FC_OK;
-    if (publisher->review.holds || publisher->review.confirm) {
-        err = fc_batch_wait(run->batch);
-        if (err == FC_OK)
-            err = fc_waiting_parts_add(&run->waiting, publisher, part, &waits);
-    }
-    if (err != FC_OK || waits)
-        return err;
-    return read_and_publish(run, part);
-}
-
-/* An entry that is held still belongs to the catalogue, but is not noted in the import cache. */
-static enum fc_err on_main_entry(struct fc_harvesting *run, const struct fc_compared *compared)
-{
-    const struct fc_hash key_hash = fc_key_hash(fc_span_str(compared->key));
-    const struct fc_reviewed_offer offer = {compared->key, compared->published, compared->document,
-                                            run->harvest->dry_run};
-    struct fc_error reason;
-    enum fc_err err = FC_OK;
-    if (compared->lookup_err == FC_OK && !compared->same)
-        err = fc_review_offer(run->harvest->publisher, &offer, &reason);
-    if (err == FC_E_DENIED) {
-        fc_waiting_parts_drop(&run->waiting);
-        report_failure(run, compared->key, reason.text);
-        return fc_harvesting_note(run, &key_hash);
-    }
-    if (err == FC_OK)
-        err = fc_waiting_parts_release(&run->waiting, run, read_and_publish);
-    if (err != FC_OK)
-        return err;
-    if (compared->same)
-        return keep_unchanged(run, compared->key, compared->attachment);
-    return read_and_publish(run, compared);
-}
-
 static enum fc_err on_compared(void *ctx, const struct fc_compared *compared)
 {
     struct fc_harvesting *run = ctx;
-    enum fc_err err;
-    if (!fc_part_is(fc_span_str(compared->key)))
-        err = on_main_entry(run, compared);
-    else if (compared->same)
-        err = keep_unchanged(run, compared->key, compared->attachment);
-    else
-        err = on_changed_part(run, compared);
+    const enum fc_err err = compared->same
+                                ? keep_unchanged(run, compared->key, compared->attachment)
+                                : read_and_publish(run, compared);
     if (compared->attachment)
         free_prepared(compared->attachment);
     return err;
@@ -331,27 +282,37 @@ static void report_undescribed(void *ctx, const char *iri)
         report_failure(run, iri, "is listed in the catalogue but not described");
 }
 
-enum fc_err fc_harvest_end_batch(struct fc_batch *batch, enum fc_err err,
-                                 struct fc_harvest_counts *counts)
+static bool is_gone(void *ctx, const char *key)
 {
-    if (!batch)
+    const struct fc_harvesting *run = ctx;
+    if (run->harvest->mine) /* a source may have lost its keys, and then all entries count */
+        return !fc_dcat_has(run->rdf, key);
+    return bsearch((const void *)&key, (const void *)run->gone.list, run->gone.count,
+                   sizeof *run->gone.list, fc_compare_strings) != nullptr;
+}
+
+static enum fc_err begin_batch(struct fc_harvesting *run)
+{
+    const struct fc_harvest *harvest = run->harvest;
+    const struct fc_batch_config config = {
+        .ahead = true,
+        .ctx = run,
+        .send = send_delta,
+        .fault = on_rejected,
+        .review = {.lacks = is_gone,
+                   .lacks_ctx = run,
+                   .lacks_nothing = !harvest->mine && run->gone.count == 0}};
+    harvest->publisher->filter_notes.lists_all |= harvest->dry_run;
+    const enum fc_err err = fc_harvest_begin_batch(harvest, config, &run->batch);
+    if (err != FC_OK || harvest->keep)
         return err;
-    err = fc_batch_end(batch, err);
-    counts->fresh += fc_batch_counts(batch).fresh;
-    counts->changed += fc_batch_counts(batch).changed;
-    return err;
+    return fc_harvest_plan_deletions(harvest, run->batch, &run->gone, run->counts);
 }
 
 /* Connects the stages that the top of this file describes, and runs the whole catalogue through
  * them. */
 enum fc_err fc_harvesting_put(struct fc_harvesting *run)
 {
-    struct fc_batch_config config = {.ops_max = run->harvest->publisher->ops_max,
-                                     .ahead = true,
-                                     .publisher = run->harvest->publisher,
-                                     .ctx = run,
-                                     .send = send_delta,
-                                     .fault = on_rejected};
     const bool restricted = run->harvest->publisher->audience.group != nullptr;
     const struct fc_dcat_split split = {.ctx = run,
                                         .each = on_document,
@@ -370,7 +331,7 @@ enum fc_err fc_harvesting_put(struct fc_harvesting *run)
                                          .each = on_compared,
                                          .free_attachment = free_prepared};
 
-    enum fc_err err = fc_batch_create(&config, &run->batch);
+    enum fc_err err = begin_batch(run);
     if (err == FC_OK)
         err = fc_compare_create(&plan, &run->compare);
     if (err == FC_OK)
@@ -379,10 +340,11 @@ enum fc_err fc_harvesting_put(struct fc_harvesting *run)
         err = run->err;
     if (err == FC_OK)
         err = fc_compare_flush(run->compare);
-    err = fc_harvest_end_batch(run->batch, err, run->counts);
+    if (err == FC_OK)
+        err = fc_batch_wait(run->batch);
     if (err == FC_OK && !run->harvest->part)
         err = fc_dcat_listed_each_undescribed(run->rdf, report_undescribed, run);
-    fc_waiting_parts_drop(&run->waiting);
+    err = fc_harvest_end_batch(run->harvest, run->batch, err, run->counts);
     fc_compare_destroy(run->compare);
     fc_batch_destroy(run->batch);
     return err;

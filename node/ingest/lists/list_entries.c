@@ -25,7 +25,8 @@ static enum fc_err send_entry(struct sending *sending, char *key, const struct f
     const struct fc_batch_config config = {.ops_max = sending->publisher->ops_max,
                                            .publisher = sending->publisher,
                                            .ctx = sending,
-                                           .fault = warn_refused};
+                                           .fault = warn_refused,
+                                           .review.input = FC_PLAN_OWN};
     char media_type[] = FC_LIST_MEDIA_TYPE;
     struct fc_batch *batch = nullptr;
     enum fc_err err = content->failed ? FC_E_NOMEM : fc_batch_create(&config, &batch);

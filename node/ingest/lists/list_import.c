@@ -7,9 +7,8 @@
 #include "node/formats/sheet/sheet.h"
 #include "node/ingest/crawl/newest.h"
 #include "node/ingest/harvesters/signed_documents.h"
-#include "node/ingest/import/deletions.h"
-#include "node/ingest/lists/guard.h"
 #include "node/ingest/lists/list_entries.h"
+#include "node/ingest/lists/overlap.h"
 #include "node/ingest/publish/existing_entries.h"
 #include "node/os/clock.h"
 #include "store/model/description/document.h"
@@ -20,9 +19,10 @@ static enum fc_err keep_document(void *rdf, const char *key, struct fc_span docu
 }
 
 enum fc_err fc_list_convert_saved(struct fc_price_list *list, bool audience_stated,
-                                  struct fc_rdf *documents, struct fc_error *error)
+                                  struct fc_rdf *documents, struct fc_hazard_findings *findings,
+                                  struct fc_error *error)
 {
-    const struct fc_list_sink sink = {documents, keep_document, audience_stated};
+    const struct fc_list_sink sink = {documents, keep_document, audience_stated, findings};
     enum fc_err err;
     if (list->settings.mapping)
         err = fc_mapped_list_read(list, true, &sink, error);
@@ -85,7 +85,8 @@ static enum fc_err check_entry(void *ctx, const struct fc_message_entry *entry)
 
 /* Offers with their own ids are known only by their list entry. */
 static enum fc_err find_gone(const struct fc_harvest *plan, const struct fc_price_list *list,
-                             const struct fc_rdf *documents, struct fc_harvest_counts *counts)
+                             const struct fc_rdf *documents, struct fc_harvest_names *gone,
+                             struct fc_harvest_counts *counts)
 {
     char key[FC_LIST_KEY_BYTES];
     struct search search = {plan->publisher,
@@ -93,13 +94,13 @@ static enum fc_err find_gone(const struct fc_harvest *plan, const struct fc_pric
                             documents,
                             list->settings.url ? fc_list_key(list->settings.url, key) : nullptr,
                             0,
-                            plan->deleted};
+                            gone};
     enum fc_err err = FC_OK;
     if (list->prefix[0] || search.list_key)
         err = fc_held_entries(plan->publisher, check_entry, &search);
-    fc_harvest_names_sort(plan->deleted);
-    counts->gone = plan->deleted->count;
-    counts->held = counts->gone + search.delivered;
+    fc_harvest_names_sort(gone);
+    counts->gone = gone->count;
+    counts->earlier = counts->gone + search.delivered;
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
@@ -134,15 +135,24 @@ static enum fc_err preview_offers(struct fc_publisher *publisher, const struct f
 static enum fc_err publish(const struct fc_harvest *plan, const struct fc_price_list *list,
                            const struct fc_rdf *documents, struct fc_harvest_counts *counts)
 {
-    struct fc_harvest_keys none = {}, absent = {};
-    struct fc_harvest harvest = *plan;
-    harvest.mine = &none;
-    harvest.absent = &absent;
-    enum fc_err err = fc_signed_documents_publish(&harvest, documents, counts);
+    const bool deletes =
+        plan->limit.is_given && !plan->keep && list->failed == 0 && !list->lacks_pages;
+    struct fc_harvest_names gone = {}, none = {};
+    enum fc_err err = find_gone(plan, list, documents, &gone, counts);
+    if (err == FC_OK)
+        err = fc_signed_documents_import(plan, documents, deletes ? &gone : &none, counts);
     if (err == FC_OK && plan->dry_run)
         err = preview_offers(plan->publisher, list, documents);
-    free(absent.list);
+    fc_harvest_names_finish(&gone);
     return err;
+}
+
+/* The list entry would tell everyone of a list whose offers are restricted. */
+static bool has_audience(const struct fc_publisher *publisher, const char *url)
+{
+    char key[FC_LIST_KEY_BYTES];
+    const struct fc_hash key_hash = fc_key_hash(fc_span_str(fc_list_key(url, key)));
+    return fc_audience_is_set(&publisher->audience) || !fc_held_is_restricted(publisher, &key_hash);
 }
 
 static enum fc_err import_rates(const struct fc_harvest *plan, const struct fc_price_list *list,
@@ -155,35 +165,28 @@ static enum fc_err import_rates(const struct fc_harvest *plan, const struct fc_p
 }
 
 enum fc_err fc_list_import(const struct fc_harvest *plan, const struct fc_price_list *list,
-                           struct fc_rdf *documents, bool forces, struct fc_harvest_counts *counts,
-                           struct fc_error *error)
+                           struct fc_rdf *documents, struct fc_hazard_findings *findings,
+                           struct fc_harvest_counts *counts, struct fc_error *error)
 {
-    const struct fc_list_guard guard = {
-        .publisher = plan->publisher, .list = list, .documents = documents, .forces = forces};
-    bool deletes = plan->limited && !plan->keep && list->failed == 0 && !list->lacks_pages;
-    bool unused;
+    struct fc_publisher *publisher = plan->publisher;
+    struct fc_list_overlap overlap = {
+        .publisher = publisher, .list = list, .documents = documents, .findings = findings};
+    struct fc_harvest rows = *plan;
+    rows.input = FC_PLAN_ROWS;
+    rows.findings = findings;
     if (list->is_rates)
         return import_rates(plan, list, counts);
-    enum fc_err err = fc_list_guard_check(&guard, &unused, error);
+    enum fc_err err = fc_list_overlap_find(&overlap, error);
     if (err == FC_OK)
-        err = find_gone(plan, list, documents, counts);
-    if (err == FC_OK && deletes && !fc_harvest_may_delete(plan, counts))
-        return FC_E_DENIED;
-    const uint64_t gone = counts->gone;
-    if (err == FC_OK)
-        err = publish(plan, list, documents, counts);
-    counts->gone = gone;
-    deletes = deletes && plan->publisher->review.held == 0;
-    if (err == FC_OK && deletes && plan->dry_run)
-        counts->deleted = fc_harvest_preview_deletion(plan->publisher, plan->deleted);
-    else if (err == FC_OK && deletes)
-        err = fc_harvest_delete(plan->publisher, plan->deleted, &counts->deleted);
+        err = publish(&rows, list, documents, counts);
 
-    const bool is_confirmed = counts->failed == 0 && counts->deleted == gone;
+    const bool is_confirmed = counts->failed == 0 && counts->deleted == counts->gone;
     const uint64_t checked_ms = fc_price_list_checked_ms(list, fc_clock_wall_ms());
     const struct fc_list_check check = {is_confirmed ? checked_ms : 0, list->settings.max_age_days,
                                         true};
-    if (err == FC_OK && list->settings.url && !plan->dry_run)
-        err = fc_list_entry_publish(plan->publisher, list->settings.url, check);
+    const bool has_entries = counts->fresh + counts->changed + counts->unchanged > 0;
+    if (err == FC_OK && list->settings.url && !plan->dry_run && !publisher->review.has_stopped &&
+        has_entries && has_audience(publisher, list->settings.url))
+        err = fc_list_entry_publish(publisher, list->settings.url, check);
     return err;
 }

@@ -1,4 +1,5 @@
-/* Documents gathered into deltas: keys read, repeats found, split where a delta is full. */
+/* A command's changes on their way into deltas: keys read, reviewed as one plan
+ * (node/control/change/plan.h), split where a delta is full. */
 #ifndef FC_NODE_INGEST_PUBLISH_BATCH_H
 #define FC_NODE_INGEST_PUBLISH_BATCH_H
 
@@ -17,16 +18,18 @@ struct fc_batch;
 struct fc_batch_counts {
     uint64_t published; /* new or changed */
     uint64_t unchanged;
-    uint64_t failed;
-    uint64_t fresh, changed, moved; /* stored documents that were added with that effect */
+    uint64_t failed; /* held ones too */
+    uint64_t fresh, changed, moved; /* stored documents, by their effects */
+    uint64_t without_document;      /* stored deletions and statuses */
 };
-/* What storing a document does to the feed. An importer knows that when it adds the document, but
- * it counts only once the node has stored it. */
-enum fc_batch_effect {
-    FC_BATCH_FRESH = 1,
-    FC_BATCH_CHANGED = 2,
-    FC_BATCH_MOVED = 4, /* to another audience */
-};
+
+static inline void fc_batch_count_effects(struct fc_batch_counts *counts, unsigned effects)
+{
+    counts->fresh += (effects & FC_CHANGE_NEW) != 0;
+    counts->changed += (effects & FC_CHANGE_EDITS) != 0;
+    counts->moved += (effects & FC_CHANGE_MOVES) != 0;
+}
+
 /* `send` signs a full batch and hands it on; `fault` is told of each document that did not go
  * through. */
 struct fc_batch_config {
@@ -40,6 +43,10 @@ struct fc_batch_config {
                         uint32_t *changed);
     const char *(*explain)(void *ctx, enum fc_err err); /* why `send` failed, in words */
     void (*fault)(void *ctx, const char *place, const char *text);
+    fc_plan_finding_visit *hold; /* is told of holds instead of `fault`; may be NULL */
+    /* Its `input`, `input_findings` and `lacks`. The publisher supplies the rest. */
+    struct fc_plan_options review;
+    bool is_dry_run; /* all is reviewed and counted, and nothing sent */
 };
 enum fc_err fc_batch_create(const struct fc_batch_config *config,
                             struct fc_batch **batch);
@@ -54,24 +61,27 @@ enum fc_err fc_batch_add_as(struct fc_batch *batch, const char *place,
 /* The same of one that was read already. */
 enum fc_err fc_batch_add_read(struct fc_batch *batch, const char *place,
                               struct fc_span bytes, const struct fc_document *document);
-/* The same with a set of enum fc_batch_effect. If `document` is NULL, it is read here. */
-enum fc_err fc_batch_add_counted(struct fc_batch *batch, const char *place,
-                                 struct fc_span bytes,
-                                 const struct fc_document *document, unsigned effects);
+/* The same if the caller knows that the feed lacks the key in the publisher's audience. */
+enum fc_err fc_batch_add_absent(struct fc_batch *batch, const char *place, struct fc_span bytes,
+                                const struct fc_document *document);
+/* Deletes an entry, or sets its status if `status` is not 0. A key that was added is ignored. Add
+ * deletions before documents, because they may have to wait for each other. */
+enum fc_err fc_batch_add_key(struct fc_batch *batch, const char *key, enum fc_status status);
 /* Adds a copy of another feed's entry, with its key, media type and status. The document is not
  * examined, and its place is its key. The caller adds each key once. */
 enum fc_err fc_batch_add_unread(struct fc_batch *batch, const struct fc_entry *entry,
                                 struct fc_span bytes);
-/* Only counts a document's warnings, for a dry run. The flush reports those of all documents. */
-void fc_batch_warn(struct fc_batch *batch, const char *place, const struct fc_document *document);
 /* Until what is being sent has arrived, and its faults are told; errors as of fc_batch_add. What
  * was added since stays. */
 enum fc_err fc_batch_wait(struct fc_batch *batch);
-/* Sends nothing before the flush. Call it before the first document is added. */
-void fc_batch_defer(struct fc_batch *batch);
-/* Where the document with this key was read; NULL if none was added. Valid until the next add. */
-const char *fc_batch_place(const struct fc_batch *batch, const struct fc_hash *key_hash);
-/* Sends what is left. */
+/* For a caller that adds to the plan itself. It lives as long as the batch. */
+struct fc_plan *fc_batch_plan(const struct fc_batch *batch);
+/* Reviews what was added, asks the user, and tells the holds. Nothing may be added afterwards. The
+ * flush does this if the caller has not. */
+enum fc_err fc_batch_review(struct fc_batch *batch);
+/* Visits the deletions that were stored, or would be in a dry run. An error of `each` is returned. */
+enum fc_err fc_batch_each_deleted(const struct fc_batch *batch, fc_change_visit *each, void *ctx);
+/* Sends what is left and not held. Call it once. */
 enum fc_err fc_batch_flush(struct fc_batch *batch);
 /* Flushes, unless `err` has ended the reading. After any error, each document that was added and
  * not stored is a fault that begins with FC_FAULT_NOT_STORED. Returns the first error. */

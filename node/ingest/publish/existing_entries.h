@@ -32,7 +32,6 @@ void fc_held_notes_begin(struct fc_publisher *publisher, bool lists_all);
 
 /* Whether the node can open a restricted offer of the publisher under this key. */
 bool fc_held_is_restricted(const struct fc_publisher *publisher, const struct fc_hash *key_hash);
-
 /* Appends an entry's document to `out`, whether the entry is public or in any group. */
 enum fc_err fc_held_content_anywhere(const struct fc_publisher *publisher,
                                      const struct fc_hash *key_hash, struct fc_buf *out);

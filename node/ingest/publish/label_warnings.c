@@ -1,7 +1,3 @@
-/* A label attests the exact text of an offer, so editing or deleting the offer ends it. Before each
- * delta, the node is asked for a "forecast" of the labels that the delta would end. The forecast is
- * added to the losses only if the delta succeeds, or at once in a dry run. All losses are reported
- * at the end. */
 #include "node/ingest/publish/label_warnings.h"
 
 #include <stdlib.h>
@@ -12,118 +8,35 @@
 #include "node/ingest/publish/sent_labels.h"
 #include "node/os/clock.h"
 
-enum { PREVIEW_BYTES = 2 * 1024 * 1024, PREVIEW_CHANGES = 1024 }; /* in one request */
-
 struct fc_label_warnings {
-    bool has_attested_offers; /* the feed had an attested offer before the first change */
     bool dry_run;
-    /* The `change_count` planned changes, packed for the next request_forecast. */
-    struct fc_buf changes;
-    uint32_t change_count;
-    struct fc_buf forecast;        /* the node's answer, until the change has been made */
-    struct fc_label_losses losses; /* the labels that the changes so far have ended */
+    struct fc_label_losses losses; /* the labels that the plans so far end */
     struct fc_sent_labels sent;    /* the labels among the published documents */
 };
 
-/* Asks the node which labels the collected changes would end, and stores the answer in `forecast`.
- * A failure leaves the forecast empty, because a warning must not prevent the write. */
-static void request_forecast(struct fc_publisher *publisher)
+/* Returns NULL if memory runs out, which only costs a warning. */
+static struct fc_label_warnings *warnings_of(struct fc_publisher *publisher)
 {
-    struct fc_label_warnings *warnings = publisher->labels;
-    struct fc_buf arguments = {};
-    struct fc_unpack in;
-    fc_pack_array(&arguments, 2);
-    fc_message_put_hash(&arguments, &publisher->participant);
-    fc_pack_array(&arguments, warnings->change_count);
-    fc_buf_append(&arguments, warnings->changes.data, warnings->changes.len);
-    fc_buf_clear(&warnings->changes);
-    fc_buf_clear(&warnings->forecast);
-    warnings->change_count = 0;
-    if (fc_client_call(publisher->client, FC_VERB_LABEL_LOSSES, &arguments, &in) == FC_OK)
-        fc_buf_append(&warnings->forecast, in.data, in.len);
-}
-
-/* Adds the pending forecast to the losses. Its format is [feed has attested offers, losses]. */
-static void apply_forecast(struct fc_label_warnings *warnings)
-{
-    struct fc_unpack in;
-    if (warnings->forecast.len == 0)
-        return;
-    fc_unpack_init(&in, fc_buf_span(&warnings->forecast));
-    fc_unpack_array(&in, 2, 2);
-    warnings->has_attested_offers = fc_unpack_uint(&in, 1) == 1;
-    fc_label_losses_unpack(&warnings->losses, &in);
-    fc_buf_clear(&warnings->forecast);
-}
-
-/* Returns whether the feed has attested offers. The first call creates `publisher->labels`, and
- * asks the node with an empty list of changes. So a feed without such offers costs one small
- * request in all. */
-static bool may_lose_labels(struct fc_publisher *publisher)
-{
-    if (!publisher->labels) {
+    if (!publisher->labels)
         publisher->labels = calloc(1, sizeof *publisher->labels);
-        if (!publisher->labels)
-            return false;
-        request_forecast(publisher);
-        apply_forecast(publisher->labels);
-    }
-    return publisher->labels->has_attested_offers;
+    return publisher->labels;
 }
 
-static void add_change(struct fc_label_warnings *warnings, struct fc_planned_change change)
+void fc_label_warnings_forecast(struct fc_publisher *publisher, struct fc_plan *plan,
+                                bool is_dry_run)
 {
-    fc_planned_change_pack(&change, &warnings->changes);
-    warnings->change_count++;
-}
-
-void fc_label_warnings_before_write(struct fc_publisher *publisher, const struct fc_write *write)
-{
-    if (write->op_count == 0 || !may_lose_labels(publisher))
-        return;
-    for (uint32_t i = 0; i < write->op_count; i++) {
-        const struct fc_op *op = &write->ops[i];
-        if (op->kind == FC_OP_DELETE)
-            add_change(publisher->labels,
-                       (struct fc_planned_change){.kind = op->kind, .key_hash = op->key_hash});
-    }
-    for (uint32_t i = 0; i < write->content_count; i++) {
-        const struct fc_content *content = &write->contents[i];
-        add_change(publisher->labels, (struct fc_planned_change){.kind = FC_OP_PUT,
-                                                                 .key_hash = content->key_hash,
-                                                                 .document = content->bytes});
-    }
-    request_forecast(publisher);
-}
-
-void fc_label_warnings_after_write(struct fc_publisher *publisher, const struct fc_write *write,
-                                   bool succeeded)
-{
-    struct fc_label_warnings *warnings = publisher->labels;
+    struct fc_label_warnings *warnings = warnings_of(publisher);
     if (!warnings)
         return;
-    if (!succeeded)
-        fc_buf_clear(&warnings->forecast);
-    apply_forecast(warnings);
-    for (uint32_t i = 0; i < write->content_count && succeeded; i++)
-        fc_sent_labels_add(&warnings->sent, &write->contents[i].key_hash, write->contents[i].bytes);
+    warnings->dry_run = is_dry_run;
+    fc_plan_label_losses(plan, &warnings->losses);
 }
 
-void fc_label_warnings_preview(struct fc_publisher *publisher, const char *key,
-                               struct fc_span document)
+void fc_label_warnings_after_write(struct fc_publisher *publisher, const struct fc_write *write)
 {
-    if (!may_lose_labels(publisher))
-        return;
-    struct fc_label_warnings *warnings = publisher->labels;
-    warnings->dry_run = true;
-    add_change(warnings,
-               (struct fc_planned_change){.kind = document.len > 0 ? FC_OP_PUT : FC_OP_DELETE,
-                                          .key_hash = fc_key_hash(fc_span_str(key)),
-                                          .document = document});
-    if (warnings->change_count >= PREVIEW_CHANGES || warnings->changes.len >= PREVIEW_BYTES) {
-        request_forecast(publisher);
-        apply_forecast(warnings);
-    }
+    struct fc_label_warnings *warnings = warnings_of(publisher);
+    for (uint32_t i = 0; i < write->content_count && warnings; i++)
+        fc_sent_labels_add(&warnings->sent, &write->contents[i].key_hash, write->contents[i].bytes);
 }
 
 /* -- the report -------------------------------------------------------------------------------- */
@@ -194,16 +107,11 @@ void fc_label_warnings_report(struct fc_publisher *publisher)
     struct fc_label_warnings *warnings = publisher->labels;
     if (!warnings)
         return;
-    if (warnings->change_count > 0) {
-        request_forecast(publisher);
-        apply_forecast(warnings);
-    }
     const bool labels_were_checked = fc_sent_labels_report(&warnings->sent, publisher);
-    report_losses(publisher, labels_were_checked);
+    if (warnings->dry_run || publisher->version != 0)
+        report_losses(publisher, labels_were_checked);
     fc_sent_labels_finish(&warnings->sent);
     fc_label_losses_finish(&warnings->losses);
-    fc_buf_finish(&warnings->changes);
-    fc_buf_finish(&warnings->forecast);
     free(warnings);
     publisher->labels = nullptr;
 }

@@ -4,21 +4,18 @@
 #ifndef FC_NODE_INGEST_PUBLISH_LABEL_WARNINGS_H
 #define FC_NODE_INGEST_PUBLISH_LABEL_WARNINGS_H
 
+#include "node/control/change/plan.h"
 #include "node/control/rpc/write_request.h"
 
 struct fc_publisher;
 struct fc_label_warnings;
 
-/* Call these before and after sending each delta. They only collect warnings in
- * `publisher->labels`, and do not call the reporter, so they may run on a sending thread. */
-void fc_label_warnings_before_write(struct fc_publisher *publisher, const struct fc_write *write);
-void fc_label_warnings_after_write(struct fc_publisher *publisher, const struct fc_write *write,
-                                   bool succeeded);
-
-/* Collects the warnings for a change in a dry run. `document` is the entry's new content, or empty
- * for a deletion. */
-void fc_label_warnings_preview(struct fc_publisher *publisher, const char *key,
-                               struct fc_span document);
+/* Collects the labels that a reviewed plan would end. Call it before the plan is sent. */
+void fc_label_warnings_forecast(struct fc_publisher *publisher, struct fc_plan *plan,
+                                bool is_dry_run);
+/* Call it after a delta was stored. It does not call the reporter, so it may run on a sending
+ * thread. */
+void fc_label_warnings_after_write(struct fc_publisher *publisher, const struct fc_write *write);
 
 /* Reports all that was found, and frees it. */
 void fc_label_warnings_report(struct fc_publisher *publisher);

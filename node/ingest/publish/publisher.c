@@ -82,6 +82,7 @@ void fc_publisher_close(struct fc_publisher *publisher)
         (void)!fc_client_blocks(publisher->client, &publisher->participant, false, warn_blocked,
                                 &publisher->reporter);
     fc_label_warnings_report(publisher);
+    fc_change_review_finish(&publisher->review);
     if (publisher->own)
         fc_author_key_finish(&publisher->key);
 }
@@ -254,6 +255,9 @@ static void look_at_quota(struct fc_publisher *publisher, uint64_t size)
 
 const char *fc_publisher_explain(const struct fc_publisher *publisher, enum fc_err err)
 {
+    if (err == FC_E_COUNTER)
+        return "the key's signing counter is missing or behind, as it is after a rollback to a "
+               "snapshot: run fedcat repair";
     return err == FC_E_QUOTA && publisher->full[0] ? publisher->full
                                                    : fc_client_explain(publisher->client, err);
 }
@@ -273,12 +277,13 @@ enum fc_err fc_publisher_send(struct fc_publisher *publisher, const struct fc_op
                                    .contents = contents,
                                    .content_count = content_count,
                                    .is_unattended = publisher->is_unattended,
+                                   .accepts_unconfirmed = publisher->accepts_unconfirmed,
                                    .prepares = publisher->own};
     const enum fc_verb verb = fc_write_pack(&write, &batch);
-    fc_label_warnings_before_write(publisher, &write);
     enum fc_err err = publisher->own ? send_own(publisher, verb, &batch, changed)
                                      : send_by_node(publisher, verb, &batch, changed);
-    fc_label_warnings_after_write(publisher, &write, err == FC_OK);
+    if (err == FC_OK)
+        fc_label_warnings_after_write(publisher, &write);
     publisher->arrivals += err == FC_OK && *changed > 0;
     if (err == FC_OK && !publisher->own && *changed > 0 && content_count > 0)
         look_at_made(publisher);

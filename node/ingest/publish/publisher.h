@@ -34,10 +34,11 @@ struct fc_publisher {
     uint32_t keyless_members;    /* of the chosen group: those without a reading key */
     bool forces;                 /* may delete groups and the reading key */
     bool is_unattended;          /* see struct fc_write; set it after opening */
+    bool accepts_unconfirmed;    /* see struct fc_write */
     char full[200];              /* which quota an entry did not fit into, and what helps; "" */
     struct fc_label_warnings *labels; /* NULL until something is sent or previewed */
     struct fc_filter_notes filter_notes;
-    struct fc_review review; /* of imports and harvests; set it after opening */
+    struct fc_change_review review; /* set it after opening */
 };
 
 /* Says so when others hold back what was signed, when entries are blocked, and what

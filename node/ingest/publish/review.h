@@ -1,36 +1,49 @@
-/* Reviews each offer that an import or a harvest changes, before it is published. */
+/* The review (node/control/change/plan.h) as commands and harvests use it: what the user has
+ * accepted, and how holds are put into words. */
 #ifndef FC_NODE_INGEST_PUBLISH_REVIEW_H
 #define FC_NODE_INGEST_PUBLISH_REVIEW_H
 
-#include "store/util/bytes.h"
-#include "store/util/err.h"
+#include "node/control/change/plan.h"
+#include "store/util/hash_map.h"
 
 struct fc_publisher;
 
-/* What becomes of an offer with a suspicious price (node/formats/prices/price_change.h). If all is
- * zero, it is published with a warning. */
-struct fc_review {
-    /* If this is set, the offer is held, which means that it keeps its old entry. */
-    bool holds;
-    /* Otherwise this decides, unless it is NULL or the run is dry. Returns whether to publish. */
-    bool (*confirm)(void *ctx, const char *key, const char *text);
+struct fc_change_review { /* all zero accepts nothing */
+    fc_hazards accepted;
+    bool with_sizes, is_strict;
+    /* Asks whether to accept a hazard that holds changes of the plan. May be NULL. */
+    bool (*confirm)(void *ctx, const struct fc_plan *plan, enum fc_hazard hazard);
     void *ctx;
-    const char *source; /* the name of the source that is harvested, or NULL in an import */
-    uint64_t held;      /* the offers that were held so far */
+    const char *source; /* the name of the source that is harvested, or NULL */
+
+    /* The results of all plans so far. */
+    uint64_t held;             /* changes */
+    fc_hazards holds;          /* the hazards that held them */
+    bool has_stopped;          /* one of the plans has changed nothing */
+    struct fc_hash_map needed; /* the hashes of entries that held changes seem to duplicate */
+    struct fc_json *findings;  /* an open array, or NULL */
+    size_t finding_counts[2];  /* of holds and of warnings */
 };
 
-struct fc_reviewed_offer {
-    const char *key;
-    struct fc_span before, after; /* its documents */
-    bool dry_run;
-};
+void fc_change_review_finish(struct fc_change_review *review);
 
-/* Warns about the change as `publisher->review` says. A dry run also reports the old and new cost,
- * and the plans, conditions and labels that would be lost.
- *
- * Returns FC_E_DENIED if the offer is held. `reason` then names both costs and the remedy, and the
- * caller must count the offer as failed and must not cache it. May fail with FC_E_NOMEM. */
-enum fc_err fc_review_offer(struct fc_publisher *publisher, const struct fc_reviewed_offer *offer,
-                            struct fc_error *reason);
+/* Completes the options of a plan with the publisher's settings. */
+void fc_change_review_fill_options(struct fc_publisher *publisher, bool is_dry_run,
+                                   struct fc_plan_options *options);
+
+/* Reviews the plan, asks the user, and reports its warnings. `hold` receives each finding that
+ * holds something, with a message that has the reason and the remedy. Returns the plan's errors. */
+enum fc_err fc_change_review_conclude(struct fc_publisher *publisher, struct fc_plan *plan,
+                                      bool is_dry_run, fc_plan_finding_visit *hold, void *ctx);
+
+/* Whether an entry must stay because of a hold in an earlier plan. */
+bool fc_change_review_needs(const struct fc_change_review *review, const struct fc_hash *key_hash);
+
+/* Writes the member "hazards" into an open object, unless it would be empty. Call it once. */
+void fc_change_review_json(struct fc_json *json, const struct fc_change_review *review);
+
+enum { FC_REVIEW_OPTION_BYTES = 128 };
+/* Writes the options of `source run` that accept the hazards, and returns `out`. */
+const char *fc_change_review_source_options(fc_hazards hazards, char out[FC_REVIEW_OPTION_BYTES]);
 
 #endif

@@ -17,7 +17,9 @@ enum { BLOCK_BYTES = 8 * 1024 * 1024, BLOCKS_SMALL = 1, BLOCK_BYTES_LARGE = 2 * 
  * C strings, and its bytes. */
 struct row {
     uint64_t order; /* see sort_key_of */
-    uint32_t block, at;
+    uint32_t at;
+    uint16_t block;
+    uint8_t stage;
 };
 
 struct header {
@@ -125,8 +127,10 @@ enum fc_err fc_spool_add(struct fc_spool *spool, const struct fc_spooled *docume
     struct block *block = find_or_add_block(spool, len);
     if (!block || !fc_spill_room(spool->rows, spool->count, spool->cap))
         return FC_E_NOMEM;
-    spool->rows[spool->count++] = (struct row){
-        sort_key_of(document), (uint32_t)(block - spool->blocks), (uint32_t)block->len};
+    spool->rows[spool->count++] = (struct row){.order = sort_key_of(document),
+                                               .at = (uint32_t)block->len,
+                                               .block = (uint16_t)(block - spool->blocks),
+                                               .stage = document->stage};
     append_bytes(block, &header, sizeof header);
     for (size_t i = 0; i < 3; i++)
         append_bytes(block, texts[i], lens[i]);
@@ -143,6 +147,8 @@ size_t fc_spool_bytes(const struct fc_spool *spool)
 static int compare_rows(const void *a, const void *b)
 {
     const struct row *left = a, *right = b;
+    if (left->stage != right->stage)
+        return left->stage < right->stage ? -1 : 1;
     if (left->order != right->order)
         return left->order < right->order ? -1 : 1;
     if (left->block != right->block)
@@ -173,6 +179,7 @@ bool fc_spool_front(const struct fc_spool *spool, struct fc_spooled *out)
     memcpy(&header, at, sizeof header);
     at += sizeof header;
     out->number = header.number;
+    out->stage = row->stage;
     out->key_hash = header.key_hash;
     out->status = header.status;
     out->effects = header.effects;

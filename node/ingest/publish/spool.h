@@ -19,7 +19,8 @@ struct fc_spooled {
     const char *place, *key, *media_type;
     struct fc_span bytes;
     enum fc_status status; /* for a new entry */
-    unsigned effects;      /* a set of enum fc_batch_effect */
+    unsigned effects;      /* a set of enum fc_change_effect */
+    uint8_t stage;         /* as in struct fc_change; it decides the order before all else */
 };
 
 enum fc_err fc_spool_create(struct fc_spool **spool);

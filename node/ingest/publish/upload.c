@@ -99,12 +99,8 @@ static void count_stored(struct fc_shipment *shipment, uint32_t from, uint32_t t
     struct fc_batch_counts *counts = shipment->counts;
     counts->published += changed;
     counts->unchanged += changed < to - from ? to - from - changed : 0;
-    for (uint32_t i = from; i < to; i++) {
-        const unsigned effects = shipment->items[i].effects;
-        counts->fresh += (effects & FC_BATCH_FRESH) != 0;
-        counts->changed += (effects & FC_BATCH_CHANGED) != 0;
-        counts->moved += (effects & FC_BATCH_MOVED) != 0;
-    }
+    for (uint32_t i = from; i < to; i++)
+        fc_batch_count_effects(counts, shipment->items[i].effects);
 }
 
 static void count_failed(struct fc_shipment *shipment, uint32_t from, uint32_t to, enum fc_err err)
@@ -147,6 +143,8 @@ static void send_range(struct fc_shipment *shipment, uint32_t from, uint32_t to,
 static int compare_input_positions(const void *a, const void *b)
 {
     const struct fc_spooled *left = a, *right = b;
+    if (left->stage != right->stage) /* the delta may yet be halved */
+        return left->stage < right->stage ? -1 : 1;
     return left->number < right->number ? -1 : left->number > right->number;
 }
 

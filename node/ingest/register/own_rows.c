@@ -138,7 +138,8 @@ static enum fc_err withdraw(struct fc_row_update *update, struct fc_own_rows *ro
         fc_batch_fault(batch, key, "the row cannot be read; remove it with fedcat delete");
     } else if (own->row.withdrawn) {
         update->unchanged++;
-    } else if (!fc_batch_place(batch, &key_hash)) { /* the key is not in the batch yet */
+    } else if (!fc_plan_place(fc_batch_plan(batch),
+                              &key_hash)) { /* the key is not in the batch yet */
         struct fc_register_row row = own->row;
         row.withdrawn = row.manual = true;
         const enum fc_err err = add_missing_titles(update->publisher->client, &rows->arena, &row);
@@ -167,7 +168,8 @@ enum fc_err fc_own_rows_update(struct fc_row_update *update, fc_rows_change *cha
     const struct fc_batch_config config = {.ops_max = publisher->ops_max,
                                            .publisher = publisher,
                                            .ctx = update->ctx,
-                                           .fault = update->fault};
+                                           .fault = update->fault,
+                                           .review.input = FC_PLAN_OWN};
     struct fc_batch *batch = nullptr;
     struct fc_own_rows rows;
     enum fc_err err = fc_own_rows_load(&rows, publisher->client, &publisher->participant);

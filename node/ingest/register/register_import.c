@@ -101,10 +101,11 @@ static void decide_on_absent(struct fc_register_run *run)
     for (size_t i = 0; i < run->sheet.line_count; i++)
         is_complete &= !run->sheet.lines[i].failed;
     for (size_t i = 0; i < run->published.count; i++) {
-        counts.held += should_be_listed(run, &run->published.items[i]);
+        counts.earlier += should_be_listed(run, &run->published.items[i]);
         counts.gone += is_absent(run, &run->published.items[i]);
     }
-    run->result->too_many = is_complete && !fc_harvest_may_delete(import->limit, &counts);
+    run->result->too_many =
+        is_complete && !fc_deletion_limit_allows(import->limit, counts.gone, counts.earlier);
     if (is_complete && !run->result->too_many)
         run->result->ended = counts.gone;
     else
@@ -145,8 +146,11 @@ static void on_refused(void *ctx, const char *key, const char *text)
 static enum fc_err publish_rows(struct fc_register_run *run)
 {
     struct fc_publisher *publisher = run->import->publisher;
-    const struct fc_batch_config config = {
-        .ops_max = publisher->ops_max, .publisher = publisher, .ctx = run, .fault = on_refused};
+    const struct fc_batch_config config = {.ops_max = publisher->ops_max,
+                                           .publisher = publisher,
+                                           .ctx = run,
+                                           .fault = on_refused,
+                                           .review.input = FC_PLAN_OWN};
     const bool ends_absent = run->result->ended > 0;
     struct fc_batch *batch = nullptr;
     enum fc_err err = fc_batch_create(&config, &batch);

@@ -28,7 +28,7 @@ struct fc_register_import {
     bool dry_run;
     /* For a complete list, whose absent rows end: how many may, as for a catalogue's deletions.
      * Otherwise NULL. */
-    const struct fc_harvest *limit;
+    const struct fc_deletion_limit *limit;
     bool has_gaps; /* records were lost before the sheet was made, so no row may end */
     /* Both callbacks are called at the end of the import, with `options.ctx`. This one receives the
      * outcome for each line of the sheet. A failed or skipped line may have no key. */

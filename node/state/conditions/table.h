@@ -85,7 +85,7 @@
       "This machine's time disagrees with that of its peers.", \
       "Check the time. If it is right, tell the members that fedcat clock names.") \
     X(SIGNING_PAUSED, "signing_paused", WARNING, 0, DETAILS_HERE, CLOCK, "FedcatSigningPaused", \
-      "For 15 minutes, the node has signed no heartbeats or checkpoints, and started no harvests.", \
+      "For 15 minutes the node has signed nothing by itself, or a change waits for a peer.", \
       "Check the time and the network, and run fedcat repair.") \
     X(NODE_CLONED, "node_cloned", WARNING, 0, DETAILS_HERE, CLOCK, "FedcatNodeCloned", \
       "Within the last hour, another machine seems to have run with this node's keys.", \

@@ -90,6 +90,7 @@ struct fc_config {
     struct fc_config_sparql sparql;
     struct fc_config_log log;
     struct fc_config_http http;
+    bool is_sign_alone_after_given;    /* else a node that needs a peer waits for ever */
     uint32_t sign_alone_after_seconds; /* until harvests go on unconfirmed; or FC_CONFIG_NEVER */
     uint32_t verify_every_seconds; /* between background checks of the store; or FC_CONFIG_NEVER */
     uint32_t erase_within_seconds; /* how long deleted text may stay on the disk */

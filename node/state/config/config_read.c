@@ -549,6 +549,8 @@ static enum fc_err check_http(struct reader *reader)
 {
     const struct fc_config_http *http = &reader->config->http;
     reader->config->http.listen_given = reader->lines[HTTP_LISTEN] != 0;
+    reader->config->is_sign_alone_after_given =
+        reader->lines[find_field("", "sign_alone_after") - fields] != 0;
     if (http->listen_given)
         reader->config->http.listen_from_environment = false;
     strip_trailing_slash(http->public_url);

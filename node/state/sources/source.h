@@ -55,6 +55,7 @@ const char *fc_source_outcome_name(enum fc_source_outcome end);
     X(failed, "failed")         /* entries that could not be imported */                           \
     X(values, "values")         /* values skipped or repaired */                                   \
     X(held_back, "held_back")   /* entries that only the credential sees: not published */         \
+    X(held, "held")             /* changes that the review has held */                             \
     X(reduced, "reduced")       /* entries published without what only the credential sees */      \
     X(missing, "missing")       /* not in the catalogue but not deleted, for any reason */         \
     X(excluded, "excluded")     /* deleted by hand, and so not harvested again */                  \

@@ -3,6 +3,8 @@
 #include <string.h>
 
 #include "store/index/analyser/origin_values.h"
+#include "store/rdf/write/write.h"
+#include "store/util/quick_hash.h"
 
 uint32_t fc_column_of_sha256(const struct fc_hash *sha256)
 {
@@ -14,6 +16,50 @@ uint32_t fc_column_of_subject(struct fc_span subject)
 {
     const struct fc_hash hash = fc_hash("fedcat.subject.1", subject);
     return fc_column_of_sha256(&hash);
+}
+
+uint32_t fc_column_of_name(const char *name)
+{
+    const uint32_t value = (uint32_t)fc_quick_hash(0, fc_span_str(name));
+    return value ? value : 1;
+}
+
+static bool is_imported(struct fc_span content)
+{
+    size_t head_bytes;
+    return fc_rdf_json_begins(content, &head_bytes) && content.len > head_bytes;
+}
+
+const enum fc_column fc_lookup_columns[FC_LOOKUPS] = {[FC_LOOKUP_TITLE] = FC_COLUMN_TITLE,
+                                                      [FC_LOOKUP_SUBJECT] = FC_COLUMN_SUBJECT,
+                                                      [FC_LOOKUP_SERVICE] = FC_COLUMN_SERVICE,
+                                                      [FC_LOOKUP_IMPORTED] = FC_COLUMN_IMPORTED};
+
+void fc_lookup_values(struct fc_span key, struct fc_span content,
+                      const struct fc_document *document, uint32_t out[FC_LOOKUPS])
+{
+    const struct fc_span subject = fc_span_str(document->subject ? document->subject : "");
+    const char *service = document->about.variant_of;
+    if (!service)
+        service = document->subject;
+    memset(out, 0, FC_LOOKUPS * sizeof *out);
+    if (document->name)
+        out[FC_LOOKUP_TITLE] = fc_column_of_name(document->name);
+    if (subject.len > 0 && !fc_span_eq(subject, key))
+        out[FC_LOOKUP_SUBJECT] = fc_column_of_subject(subject);
+    if (service && strcmp(document->about.kind, "service") == 0)
+        out[FC_LOOKUP_SERVICE] = fc_column_of_name(service);
+    out[FC_LOOKUP_IMPORTED] = is_imported(content);
+}
+
+static void add_lookup_values(struct fc_buf *terms, struct fc_span key, struct fc_span content,
+                              const struct fc_document *document)
+{
+    uint32_t values[FC_LOOKUPS];
+    fc_lookup_values(key, content, document, values);
+    for (size_t i = 0; i < FC_LOOKUPS; i++)
+        if (values[i] != 0)
+            fc_terms_add_number(terms, fc_lookup_columns[i], values[i]);
 }
 
 struct fc_filter_item fc_issuer_item(struct fc_span issuer)
@@ -84,10 +130,8 @@ void fc_identifier_terms_add(struct fc_buf *terms, const struct fc_entry *entry,
         const struct fc_hash sha256 = fc_sha256(content);
         fc_terms_add_number(terms, FC_COLUMN_SHA256, fc_column_of_sha256(&sha256));
     }
-    const struct fc_span subject =
-        fc_span_str(document && document->subject ? document->subject : "");
-    if (subject.len > 0 && !fc_span_eq(subject, key))
-        fc_terms_add_number(terms, FC_COLUMN_SUBJECT, fc_column_of_subject(subject));
+    if (document)
+        add_lookup_values(terms, key, content, document);
 
     /* Loire and Tagus are releases of the Gaia-X credential format. */
     const char *format = document && document->format ? document->format : "";

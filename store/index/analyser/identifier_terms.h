@@ -26,4 +26,21 @@ struct fc_filter_item fc_issuer_item(struct fc_span issuer);
 void fc_identifier_terms_add(struct fc_buf *terms, const struct fc_entry *entry,
                              struct fc_span content, const struct fc_document *document);
 
+/* Hashes a title, or the IRI of a service or a provider. The result is never 0. */
+uint32_t fc_column_of_name(const char *name);
+
+/* The columns by which the review of a change finds related entries of the same feed. */
+enum fc_lookup_field {
+    FC_LOOKUP_TITLE,
+    FC_LOOKUP_SUBJECT,  /* only if it is not the key */
+    FC_LOOKUP_SERVICE,  /* of a size, and of the service itself */
+    FC_LOOKUP_IMPORTED, /* always 1 */
+    FC_LOOKUPS
+};
+extern const enum fc_column fc_lookup_columns[FC_LOOKUPS];
+
+/* Writes an entry's value for each lookup, or 0 where it has none. */
+void fc_lookup_values(struct fc_span key, struct fc_span content,
+                      const struct fc_document *document, uint32_t out[FC_LOOKUPS]);
+
 #endif

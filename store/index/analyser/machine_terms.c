@@ -1,7 +1,7 @@
 /* The terms that machine_values.h describes. */
 #include "store/index/analyser/filter_terms.h"
+#include "store/index/analyser/identifier_terms.h"
 #include "store/index/analyser/machine_values.h"
-#include "store/util/quick_hash.h"
 
 static void add_item(struct fc_analyser *analyser, struct fc_filter_item item)
 {
@@ -37,12 +37,6 @@ static void add_site(struct fc_analyser *analyser, const struct fc_desc_site *si
         fc_terms_add_alias(analyser, FC_FACET_HOSTING, town.name);
 }
 
-static void add_group(struct fc_analyser *analyser, enum fc_column column, const char *name)
-{
-    const uint32_t hash = (uint32_t)fc_quick_hash(0, fc_span_str(name ? name : ""));
-    fc_terms_add_number(&analyser->terms, column, hash > 0 ? hash : 1);
-}
-
 void fc_machine_terms_add(struct fc_analyser *analyser, const struct fc_document *document)
 {
     const struct fc_description *about = &document->about;
@@ -61,9 +55,7 @@ void fc_machine_terms_add(struct fc_analyser *analyser, const struct fc_document
     if (strcmp(about->kind, "service") != 0)
         return;
     fc_stated_terms_add(analyser, about);
-    const char *service = about->variant_of ? about->variant_of : document->subject;
-    if (service)
-        add_group(analyser, FC_COLUMN_SERVICE, service);
-    add_group(analyser, FC_COLUMN_PROVIDER,
-              document->provider ? document->provider : document->provider_name);
+    const char *provider = document->provider ? document->provider : document->provider_name;
+    fc_terms_add_number(&analyser->terms, FC_COLUMN_PROVIDER,
+                        fc_column_of_name(provider ? provider : ""));
 }

@@ -47,6 +47,8 @@ enum fc_column {
     FC_COLUMN_SUBJECT,     /* fc_column_of_subject */
     FC_COLUMN_SERVICE,     /* of a service: hashes by which searches group it */
     FC_COLUMN_PROVIDER,
+    FC_COLUMN_TITLE,      /* fc_column_of_name */
+    FC_COLUMN_IMPORTED,   /* 1 if the document has the form that an import of RDF gives it */
     FC_COLUMN_ATTRIBUTES, /* and one more for each: see machine_values.h */
 };
 

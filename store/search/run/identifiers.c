@@ -7,6 +7,8 @@
 
 #include "store/index/postings/column_pages.h"
 #include "store/search/read/search_run.h"
+#include "store/search/run/columns.h"
+#include "store/util/sorted.h"
 
 /* Whether any document of the page has the value. The loop has no early exit and swaps no bytes, so
  * that compilers vectorise it. */
@@ -66,6 +68,33 @@ enum fc_err fc_identifiers_find(const struct fc_query_matches *matches, enum fc_
     for (size_t i = 0; i < count; i++)
         fc_docs_and(docs[i], run->found);
     return fc_kv_scan_end(&scan);
+}
+
+static bool is_among(uint32_t value, const uint32_t *values, size_t count)
+{
+    const size_t at = fc_lower_bound(i, count, values[i] < value);
+    return at < count && values[at] == value;
+}
+
+enum fc_err fc_identifiers_keep(struct fc_query_matches *matches, enum fc_column column,
+                                const uint32_t *values, size_t count)
+{
+    struct fc_search_run *run = matches->run;
+    struct fc_docs *docs = fc_docs_create();
+    if (!docs)
+        return FC_E_NOMEM;
+    struct fc_column_walk walk = {.run = run, .column = column, .docs = run->found};
+    while (fc_column_walk_next(&walk))
+        for (uint32_t slot = 0; slot < FC_COLUMN_PAGE && walk.values; slot++)
+            if (is_among(fc_column_walk_value(&walk, slot), values, count))
+                fc_docs_add(docs, (walk.page * FC_COLUMN_PAGE) + slot);
+    for (uint32_t k = 0; k < run->pending_count; k++)
+        if (is_among(fc_column_pending_value(&run->pending[k], column), values, count))
+            fc_docs_add(docs, run->pending[k].doc);
+    fc_docs_and(run->found, docs);
+    matches->count = fc_docs_count(run->found);
+    fc_docs_destroy(docs);
+    return fc_column_walk_end(&walk);
 }
 
 enum fc_err fc_identifiers_issued(const struct fc_query_matches *matches, struct fc_span issuer,

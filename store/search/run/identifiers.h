@@ -17,6 +17,10 @@
 enum fc_err fc_identifiers_find(const struct fc_query_matches *matches, enum fc_column column,
                                 const uint32_t *values, size_t count, struct fc_docs *const *docs);
 
+/* Narrows the matches themselves to the documents whose number in `column` is one of `values`,
+ * which are sorted. Unlike fc_identifiers_find, it suits many values. */
+enum fc_err fc_identifiers_keep(struct fc_query_matches *matches, enum fc_column column,
+                                const uint32_t *values, size_t count);
 /* Adds the documents that name this issuer. */
 enum fc_err fc_identifiers_issued(const struct fc_query_matches *matches, struct fc_span issuer,
                                   struct fc_docs *docs);

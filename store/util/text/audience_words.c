@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "store/util/text.h"
 #include "store/util/text/name_list.h"
 
 /* The classes of words in audience_words.txt, in the order of class_names. A text has the union of
@@ -25,8 +26,12 @@ static const char *const class_names[] = {"audience", "public", "secret", "every
 static const struct {
     /* For example "en secret" and "|confidential|restricted|". */
     const char *language_and_class, *names;
-} rows[] = {
+} rows[] =
+    {
 #include "audience_words.inc"
+},
+  marks[] = {
+#include "secrecy_marks.inc"
 };
 
 /* Returns the class of a name in list form ("|partners only|", see name_list.h), or 0 if it is not
@@ -130,6 +135,55 @@ bool fc_audience_asks_secrecy(enum fc_audience_label label, struct fc_span value
     /* The other is a bare answer: "yes" under a label such as "Public", and otherwise "no". */
     const unsigned public_answer = label == FC_LABEL_IS_PUBLIC ? YES : NO;
     return classes != public_answer;
+}
+
+/* Whether a phrase in list form contains a name of this class in secrecy_marks.txt. */
+static bool has_mark(const char *phrase, const char *class)
+{
+    char name[FC_LISTED_NAME_BYTES];
+    for (const char *first = phrase + 1; *first; first += strcspn(first, " |") + 1) {
+        for (const char *end = strpbrk(first, " |"); end; end = strpbrk(end + 1, " |")) {
+            (void)snprintf(name, sizeof name, "|%.*s|", (int)(end - first), first);
+            for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++)
+                if (strstr(marks[i].language_and_class, class) && strstr(marks[i].names, name))
+                    return true;
+        }
+    }
+    return false;
+}
+
+static bool clause_marks_secrecy(struct fc_span clause)
+{
+    char phrase[FC_LISTED_NAME_BYTES];
+    const unsigned classes = classes_of(clause);
+    if (classes != 0)
+        return means_secret(classes) || ((classes & FEW) && (classes & AUDIENCE));
+    clause.len = fc_utf8_fit(clause, FC_LISTED_NAME_BYTES / 2);
+    return fold_text(clause, phrase) && has_mark(phrase, "mark") && !has_mark(phrase, "technology");
+}
+
+/* Returns the length of the punctuation that ends a clause at the start of `text`, or 0. */
+static size_t clause_end(struct fc_span text)
+{
+    static const char *const dashes[] = {" - ", "–", "—"};
+    for (size_t i = 0; i < sizeof dashes / sizeof dashes[0]; i++)
+        if (fc_span_begins(text, fc_span_str(dashes[i])))
+            return strlen(dashes[i]);
+    return text.data[0] != 0 && strchr("()[],.:;!/|_\n", text.data[0]);
+}
+
+bool fc_audience_marks_secrecy(struct fc_span title)
+{
+    size_t start = 0;
+    for (size_t at = 0; at < title.len;) {
+        const size_t end_bytes = clause_end(fc_span_from(title, at));
+        if (end_bytes > 0 && clause_marks_secrecy(fc_span(title.data + start, at - start)))
+            return true;
+        at += end_bytes > 0 ? end_bytes : 1;
+        if (end_bytes > 0)
+            start = at;
+    }
+    return clause_marks_secrecy(fc_span_from(title, start));
 }
 
 bool fc_audience_is_mentioned(struct fc_span text)

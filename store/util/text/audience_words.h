@@ -22,6 +22,10 @@ enum fc_audience_label fc_audience_label_of(struct fc_span name);
  * does, even an empty one, unless it is known to mean "public". */
 bool fc_audience_asks_secrecy(enum fc_audience_label label, struct fc_span value);
 
+/* Whether the title of a worksheet or a table marks it as not public, as "Prices (internal)" does.
+ * The names of products, such as "Private cloud" and "Confidential computing", do not. */
+bool fc_audience_marks_secrecy(struct fc_span title);
+
 /* Whether a text on its own is about the audience: "for", "public", "partners only". */
 bool fc_audience_is_mentioned(struct fc_span text);
 

@@ -21,6 +21,7 @@ struct input {
     enum verb verb;
     const char *reading_key;
     bool all;
+    struct fc_force force;
 };
 
 static const struct fc_option options[] = {
@@ -29,6 +30,7 @@ static const struct fc_option options[] = {
     {"reading-key", 0, "KEY",
      "With confirm MEMBER: its reading key, obtained from the member through another channel",
      FC_TEXT(reading_key)},
+    FC_FORCE_OPTION("Accept the hazard unconfirmed"),
     FC_PUBLISHER_OPTIONS,
     FC_ARGUMENT(verb_name, nullptr),
     FC_ARGUMENTS(arguments, argument_count, nullptr),
@@ -242,6 +244,7 @@ static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *ctx)
         return fc_group_report_show(cli, client, &provider, input->arguments[0], true);
     }
 
+    cli->accepts_unconfirmed = fc_force_has_unconfirmed(&input->force);
     if (fc_publisher_open(cli, client, &input->key, &publisher) != FC_OK)
         return cli->status;
     enum fc_exit status;

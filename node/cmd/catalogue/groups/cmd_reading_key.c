@@ -11,7 +11,8 @@ enum { KEY_DIGITS_MIN = 8 };
 struct input {
     struct fc_publisher_options key;
     const char *verb, *argument;
-    bool replace, discard_groups, force;
+    bool replace, discard_groups;
+    struct fc_force force;
 };
 
 static const struct fc_option options[] = {
@@ -21,7 +22,7 @@ static const struct fc_option options[] = {
      "With --replace: first delete all your groups and restricted offers, which cannot be changed "
      "without the lost key",
      FC_FLAG(discard_groups)},
-    {"force", 0, nullptr, "With delete: also delete a key that is in use", FC_FLAG(force)},
+    FC_FORCE_OPTION("Accept the hazard unconfirmed. Without names: delete a key that is in use"),
     FC_PUBLISHER_OPTIONS,
     FC_ARGUMENT(verb, nullptr),
     FC_ARGUMENT(argument, nullptr),
@@ -46,7 +47,7 @@ static void check(struct argp_state *state)
             "export and import require a file, and delete a key; new and list take no argument");
     }
     if ((input->replace && !is_verb(input, "new")) || (input->discard_groups && !input->replace) ||
-        (input->force && !is_verb(input, "delete"))) {
+        (input->force.is_plain && !is_verb(input, "delete"))) {
         argp_error(
             state,
             "--replace is for new, --discard-groups for new --replace, and --force for delete");
@@ -102,6 +103,7 @@ static enum fc_exit run_new(struct fc_cli *cli, struct fc_client *client, const 
     struct fc_key published;
     uint64_t deltas;
     enum fc_exit status = FC_EXIT_OK;
+    cli->accepts_unconfirmed = fc_force_has_unconfirmed(&input->force);
     if (fc_publisher_open(cli, client, &input->key, &publisher) != FC_OK)
         return cli->status;
 
@@ -146,7 +148,7 @@ static enum fc_exit run_delete(struct fc_cli *cli, struct fc_client *client,
         return FC_EXIT_MISSING;
     }
 
-    if (!input->force && is_current(client, &found->participant, &found->public_key)) {
+    if (!input->force.is_plain && is_current(client, &found->participant, &found->public_key)) {
         fc_cli_warn(cli, "this is the participant's current key. Without a copy, its groups and "
                          "restricted offers are lost; to delete it anyway, add --force");
         return FC_EXIT_USAGE;

@@ -1,5 +1,5 @@
-/* Names from node/ingest/import/import.h that are used here: `counts.held` is how many entries of
- * this catalogue the feed had before, and `counts.gone` is how many of those the input lacks.
+/* Names from node/ingest/import/import.h that are used here: `counts.earlier` is how many entries
+ * of this catalogue the feed had before, and `counts.gone` is how many of those the input lacks.
  * "Unattributed" entries were imported earlier, but cannot be traced to this catalogue, so they are
  * kept. The catalogue's `odds` are its parser diagnostics, and `pages.part` means that the input
  * has only some of its pages. */
@@ -18,14 +18,6 @@ enum {
     REASONS_MAX = 64,
     KEYS_PRINTED = 20,
 };
-
-/* Returns how many keys at the start of `report->deleted` were really deleted. That list has all
- * the planned deletions, and an error may have stopped the import before it made them all. */
-static size_t count_deleted(const struct fc_import_report *report)
-{
-    return report->counts.deleted < report->deleted.count ? (size_t)report->counts.deleted
-                                                          : report->deleted.count;
-}
 
 void fc_import_keys_json(struct fc_json *json, const char *name, char *const *keys, size_t count)
 {
@@ -48,7 +40,8 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct fc_import_report
     fc_json_bool(json, "dry_run", report->dry_run);
     fc_group_members_keyless_json(json, report->publisher->keyless_members);
     fc_import_report_json(json, report);
-    fc_import_keys_json(json, "deleted_keys", report->deleted.list, count_deleted(report));
+    fc_change_review_json(json, &report->publisher->review);
+    fc_import_keys_json(json, "deleted_keys", report->deleted.list, report->deleted.count);
     fc_import_keys_json(json, "kept_keys", report->unattributed.list, report->unattributed.count);
     fc_json_end(json);
     return fc_cli_print_json(cli, json);
@@ -132,27 +125,10 @@ static void print_unattributed(struct fc_cli *cli, const struct fc_import_report
                 "were removed from this catalogue, use fedcat delete, or import it with a --prefix "
                 "that covers them",
                 report->name,
-                report->counts.held ? "does not seem to be the origin of"
-                                    : "has nothing in common with",
+                report->counts.earlier ? "does not seem to be the origin of"
+                                       : "has nothing in common with",
                 kept->count);
     fc_import_keys_print(cli, "kept", kept->list, kept->count);
-}
-
-void fc_import_report_refusal(struct fc_cli *cli, const struct fc_import_report *report)
-{
-    const size_t others = report->unattributed.count;
-    char more[128] = "";
-    if (others > 0)
-        fc_rdf_snprintf(more, sizeof more,
-                        ". Without --prefix, --max-delete also deletes %zu %s of other catalogues",
-                        others, fc_cli_entries(others));
-    fc_cli_warn(cli,
-                "%s: %" PRIu64 " of %" PRIu64
-                " entries are no longer in the catalogue; nothing was changed. One is %s. Use "
-                "--max-delete to delete them (add --dry-run for a list) or --keep to keep them, as "
-                "you should if they are from another catalogue%s",
-                report->name, report->counts.gone, report->counts.held, report->deleted.list[0],
-                more);
 }
 
 static void print_text(struct fc_cli *cli, const struct fc_import_report *report)
@@ -175,7 +151,7 @@ static void print_text(struct fc_cli *cli, const struct fc_import_report *report
         fc_list_print_notes(cli, report->name, report->list);
     warn_of_missing_pages(cli, report);
     fc_import_keys_print(cli, report->dry_run ? "would delete" : "deleted", report->deleted.list,
-                         count_deleted(report));
+                         report->deleted.count);
     print_unattributed(cli, report);
 }
 
@@ -193,9 +169,14 @@ enum fc_exit fc_import_report_print(struct fc_cli *cli, const struct fc_import_r
     bool is_complete = counts->failed == 0 &&
                        fc_rdf_diagnostics_count_lossy(&report->catalogue->odds) == 0 &&
                        (report->keep || !report->catalogue->pages.part);
+    const struct fc_change_review *review = &report->publisher->review;
+    if (review->has_stopped && review->is_strict && !(review->holds & FC_HAZARD_DELETES))
+        fc_cli_warn(cli, "nothing was imported; fix the input or omit --strict");
+    if (status == FC_EXIT_OK && review->holds)
+        return FC_EXIT_PARTLY;
     if (status != FC_EXIT_OK || is_complete)
         return status;
-    if (report->publisher->review.held > 0)
-        return FC_EXIT_PARTLY;
+    if (review->has_stopped)
+        return FC_EXIT_USAGE;
     return counts->fresh + counts->changed + counts->unchanged > 0 ? FC_EXIT_PARTLY : FC_EXIT_USAGE;
 }

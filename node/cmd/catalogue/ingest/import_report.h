@@ -12,10 +12,6 @@ void fc_import_keys_json(struct fc_json *json, const char *name, char *const *ke
 void fc_import_keys_print(const struct fc_cli *cli, const char *label, char *const *keys,
                           size_t count);
 
-/* Reports that the import was refused because it would delete more entries than --max-delete, or
- * the default limit, allows. */
-void fc_import_report_refusal(struct fc_cli *cli, const struct fc_import_report *report);
-
 /* Prints the report, as JSON with --json. Returns FC_EXIT_OK if everything was imported. If entries
  * failed, values were lost or pages are missing, returns FC_EXIT_PARTLY, or FC_EXIT_USAGE if no
  * entry succeeded. */

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "node/control/cli/confirmation.h"
 #include "node/control/cli/passphrase.h"
 #include "node/control/render/show.h"
 #include "node/formats/restricted/restricted.h"
@@ -341,12 +342,16 @@ enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
         }
     }
 
+    if (err == FC_OK && !options->signs_nothing)
+        err = fc_confirm_feeds(cli, client);
     if (err == FC_OK) {
+        out->accepts_unconfirmed = cli->accepts_unconfirmed;
         out->feed_key = key_info.public_key;
         err = load_participant(cli, out);
     }
     if (err == FC_OK) {
         read_status(out);
+        fc_change_review_ask_at_terminal(cli, out);
         /* The node can sign only with a key that is in its home and has no passphrase (is not
          * `sealed`). With any other key, `own` is set, and this process does the signing. */
         out->own = options->key_file || key_info.sealed;
@@ -403,13 +408,4 @@ void fc_audience_print_limits(const struct fc_cli *cli, const char *group)
                 group);
     fc_cli_note(cli, "a member that is removed keeps what it could read, and a stolen reading key "
                      "opens everything that was ever encrypted to it");
-}
-
-enum fc_exit fc_audience_refuse_unspecified(struct fc_cli *cli, const char *key)
-{
-    fc_cli_warn(cli,
-                "%s is a restricted offer, so nothing was imported: add --for GROUP, or --public "
-                "to publish all of this input to everyone. Give each audience its own file",
-                key);
-    return FC_EXIT_REFUSED;
 }

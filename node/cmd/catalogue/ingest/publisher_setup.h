@@ -7,6 +7,7 @@
 #ifndef FC_NODE_CMD_CATALOGUE_INGEST_PUBLISHER_SETUP_H
 #define FC_NODE_CMD_CATALOGUE_INGEST_PUBLISHER_SETUP_H
 
+#include "node/cmd/catalogue/ingest/review_options.h"
 #include "node/ingest/publish/publisher.h"
 #include "store/util/config/option.h"
 
@@ -24,6 +25,7 @@ struct fc_publisher_options {
     /* The NAME in keys/feed-NAME.key, or a participant. NULL selects the node's operator. */
     const char *as;
     const char *key_file; /* the path given with --key, which overrides `as` */
+    bool signs_nothing;   /* so no peer need confirm the feed, as for a dry run */
 };
 
 /* clang-format off */
@@ -48,7 +50,8 @@ enum fc_err fc_publisher_key_path(struct fc_cli *cli, const struct fc_publisher_
 bool fc_publisher_has_key(const struct fc_home *home, const char *name);
 
 /* Opens a publisher for the selected key and its participant; release it with fc_publisher_close.
- * On failure, prints the error and sets cli->status. */
+ * It first lets a peer confirm the feed (node/control/cli/confirmation.h). On failure, prints the
+ * error and sets cli->status. */
 enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
                               const struct fc_publisher_options *options, struct fc_publisher *out);
 
@@ -75,9 +78,5 @@ enum fc_exit fc_audience_apply(struct fc_cli *cli, struct fc_publisher *publishe
 
 /* Prints what restricting offers to a group does not protect. */
 void fc_audience_print_limits(const struct fc_cli *cli, const char *group);
-
-/* Explains that importing the restricted offer `key` needs --for or --public. Returns
- * FC_EXIT_REFUSED. */
-enum fc_exit fc_audience_refuse_unspecified(struct fc_cli *cli, const char *key);
 
 #endif

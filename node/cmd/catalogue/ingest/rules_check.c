@@ -28,9 +28,9 @@ enum fc_exit fc_conformity_init(struct fc_conformity *check, struct fc_cli *cli,
         return FC_EXIT_OK;
 
     if (strict && fc_submissions_read(&cli->home, &(struct fc_submissions){})) {
-        fc_cli_warn(cli, "--strict needs the federation's rules, which only a node receives, so "
-                         "nothing was published; omit it, and read the violations at a hub");
-        return FC_EXIT_REFUSED;
+        fc_cli_warn(cli, "only a node receives the federation's rules, so --strict cannot check "
+                         "them here; read the violations at a hub");
+        return FC_EXIT_OK;
     }
 
     /* NULL asks for the rule set in force. FC_E_MISSING means that the federation has none, and
@@ -190,6 +190,11 @@ static enum fc_err check_entry(void *ctx, const char *iri, struct fc_span docume
     return err == FC_OK && sample_complete ? FC_E_CLOSED : err;
 }
 
+static enum fc_err check_change(void *ctx, const struct fc_change *change)
+{
+    return change->kind == FC_OP_PUT ? check_entry(ctx, change->key, change->document) : FC_OK;
+}
+
 /* The import itself reports entries that cannot become documents. */
 static void ignore_error(void *ctx, const char *name, const char *text)
 {
@@ -201,9 +206,9 @@ static void ignore_error(void *ctx, const char *name, const char *text)
 static enum fc_err check_entries(struct catalogue_check *catalogue_check,
                                  const struct fc_import_content *content)
 {
-    if (content->sheets) {
-        catalogue_check->publisher = content->sheets->plan->publisher;
-        return fc_sheet_import_each_document(content->sheets, catalogue_check, check_entry);
+    if (content->plan) {
+        catalogue_check->publisher = content->publisher;
+        return fc_plan_each(content->plan, check_change, catalogue_check);
     }
     if (content->list_documents)
         return fc_newest_each(content->list_documents, catalogue_check, check_entry);

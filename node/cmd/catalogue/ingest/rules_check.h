@@ -39,7 +39,8 @@ void fc_conformity_warn(const struct fc_conformity *check);
 struct fc_import_content {
     const struct fc_rdf *catalogue;      /* a sorted graph, which is split into entries */
     const struct fc_rdf *list_documents; /* of a price list; see node/ingest/crawl/newest.h */
-    const struct fc_sheet_import *sheets;
+    const struct fc_plan *plan;          /* of spreadsheets, with its publisher */
+    const struct fc_publisher *publisher;
 };
 
 /* Checks the entries that an import would make. If one does not conform, a strict check prints the

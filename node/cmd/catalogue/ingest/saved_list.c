@@ -16,7 +16,6 @@
 #include "node/formats/lists/listed_offers.h"
 #include "node/formats/lists/response.h"
 #include "node/ingest/lists/list_import.h"
-#include "node/ingest/publish/existing_entries.h"
 #include "node/os/clock.h"
 
 void fc_saved_list_finish(struct fc_saved_list *saved)
@@ -24,6 +23,7 @@ void fc_saved_list_finish(struct fc_saved_list *saved)
     fc_price_list_finish(&saved->list);
     fc_buf_finish(&saved->file.program);
     fc_rdf_destroy(saved->documents);
+    fc_hazard_findings_finish(&saved->findings);
 }
 
 /* Prints the message in `error`, or else the general text of `err`. Returns the exit status. */
@@ -108,7 +108,8 @@ enum fc_exit fc_saved_list_convert(struct fc_cli *cli, struct fc_saved_list *sav
     if (saved->list.settings.service && !saved->list.settings.mapping)
         err = fc_error_set(&error, FC_E_ARG, "--service is only for a list with a mapping");
     if (err == FC_OK && !saved->list.is_rates)
-        err = fc_list_convert_saved(&saved->list, audience_stated, saved->documents, &error);
+        err = fc_list_convert_saved(&saved->list, audience_stated, saved->documents,
+                                    &saved->findings, &error);
     if (err == FC_OK && saved->list.is_register)
         err = fc_error_set(&error, FC_E_ARG,
                            "it is a register, not a price list. A mirror reads it with fedcat "
@@ -146,57 +147,21 @@ static void keep_fault(void *ctx, const char *place, const char *text)
     fc_faults_keep(&import->report.faults, import->cli, place, text);
 }
 
-/* Called for the publisher's restricted offers. At the first one that the list has too, it prints
- * the refusal and stops the iteration with FC_E_KNOWN. */
-static enum fc_err refuse_if_listed(void *ctx, const struct fc_message_entry *entry)
-{
-    struct import *import = ctx;
-    char key[FC_KEY_BYTES_MAX + 1];
-    (void)snprintf(key, sizeof key, "%.*s", (int)entry->entry.key.len,
-                   (const char *)entry->entry.key.data);
-    if (fc_rdf_find_iri(import->saved->documents, key) == FC_RDF_NONE)
-        return FC_OK;
-    import->cli->status = fc_audience_refuse_unspecified(import->cli, key);
-    return FC_E_KNOWN;
-}
-
-/* Without a stated audience, the whole import is refused if one of the list's offers is restricted
- * now. The user may have forgotten --for, and the list's new offers must not become public then. */
-static enum fc_exit set_audience(struct import *import, struct fc_publisher *publisher,
-                                 const struct fc_audience *audience)
-{
-    if (fc_audience_is_set(audience))
-        return fc_audience_apply(import->cli, publisher, audience);
-    publisher->audience.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW;
-    const enum fc_err err = fc_held_for_others(publisher, refuse_if_listed, import);
-    if (err == FC_E_KNOWN)
-        return import->cli->status;
-    return err == FC_OK ? FC_EXIT_OK
-                        : fc_client_fail(import->cli, publisher->client, err, "stopped");
-}
-
 static enum fc_exit report_import(struct import *import, const struct fc_harvest *plan,
                                   enum fc_err err)
 {
     const struct fc_price_list *list = &import->saved->list;
     struct fc_harvest_counts *counts = &import->report.counts;
     struct fc_cli *cli = import->cli;
-    const bool exceeds_delete_limit =
-        err == FC_E_DENIED && counts->gone > 0 &&
-        counts->fresh + counts->changed + counts->unchanged + counts->failed == 0;
-    if (exceeds_delete_limit) {
-        fc_import_report_refusal(cli, &import->report);
-        return FC_EXIT_REFUSED;
-    }
+
     counts->failed += list->failed;
     for (size_t i = 0; i < list->failures.count; i++)
         keep_fault(import, list->failures.items[i].place, list->failures.items[i].text);
     const enum fc_exit status = fc_import_report_print(cli, &import->report);
-    /* With --keep, an incomplete list or offers held for review, fc_list_import deletes nothing
-     * whatever the limit is. */
+    /* With --keep or an incomplete list, fc_list_import deletes nothing whatever the limit is. */
     const bool max_delete_would_help = counts->gone > counts->deleted && !plan->keep &&
                                        list->failed == 0 && !list->lacks_pages &&
-                                       plan->publisher->review.held == 0;
+                                       !plan->publisher->review.holds;
     if (max_delete_would_help)
         fc_cli_note(cli,
                     "kept %" PRIu64 " %s that the list no longer has. If it is complete, add "
@@ -206,8 +171,7 @@ static enum fc_exit report_import(struct import *import, const struct fc_harvest
 }
 
 enum fc_exit fc_saved_list_import(struct fc_cli *cli, struct fc_saved_list *saved,
-                                  struct fc_harvest plan, const struct fc_audience *audience,
-                                  bool forces)
+                                  struct fc_harvest plan, const struct fc_audience *audience)
 {
     const struct fc_catalogue no_catalogue = {};
     struct import import = {.cli = cli,
@@ -225,11 +189,11 @@ enum fc_exit fc_saved_list_import(struct fc_cli *cli, struct fc_saved_list *save
         fc_cli_warn(cli, "%s: exchange rates are always public: omit --for", saved->path);
         return FC_EXIT_USAGE;
     }
-    enum fc_exit status = set_audience(&import, plan.publisher, audience);
+    enum fc_exit status = fc_audience_apply(cli, plan.publisher, audience);
     if (status != FC_EXIT_OK)
         return status;
     fc_report_begin(&plan.publisher->reporter, "offers:");
-    const enum fc_err err = fc_list_import(&plan, &saved->list, saved->documents, forces,
+    const enum fc_err err = fc_list_import(&plan, &saved->list, saved->documents, &saved->findings,
                                            &import.report.counts, &error);
     fc_report_end(&plan.publisher->reporter);
     if (error.text[0])

@@ -10,8 +10,9 @@
 struct fc_saved_list {
     struct fc_price_list list;
     struct fc_list_mapping_file file;
-    const char *path;         /* of its first file; NULL if the input is no list */
-    struct fc_rdf *documents; /* see node/ingest/crawl/newest.h */
+    const char *path;                   /* of its first file; NULL if the input is no list */
+    struct fc_rdf *documents;           /* see node/ingest/crawl/newest.h */
+    struct fc_hazard_findings findings; /* of their rows */
 };
 
 void fc_saved_list_finish(struct fc_saved_list *saved);
@@ -33,7 +34,6 @@ void fc_saved_list_print(const struct fc_cli *cli, const struct fc_saved_list *s
 /* Publishes the documents as `plan` says, prints the result and returns the exit status. With
  * `forces`, it also publishes a list that the checks in guard.h would refuse. */
 enum fc_exit fc_saved_list_import(struct fc_cli *cli, struct fc_saved_list *saved,
-                                  struct fc_harvest plan, const struct fc_audience *audience,
-                                  bool forces);
+                                  struct fc_harvest plan, const struct fc_audience *audience);
 
 #endif

@@ -2,10 +2,9 @@
 #include <inttypes.h>
 
 #include "node/cmd/catalogue/ingest/import_report.h"
-#include "node/cmd/catalogue/ingest/publisher_setup.h"
+#include "node/cmd/catalogue/ingest/rules_check.h"
 #include "node/control/render/record_text.h"
 #include "node/control/rpc/groups/group_members.h"
-#include "node/ingest/publish/orphaned_sizes.h"
 
 /* Indexes of fc_sheet_result.problem_counts. */
 enum { ERRORS, WARNINGS };
@@ -24,6 +23,7 @@ struct output {
     /* Open JSON arrays, which the callbacks append to. */
     struct fc_json *problems, *changes;
     uint64_t change_count;
+    enum fc_exit rules_status; /* of the check against the federation's rules */
 };
 
 /* Prints a problem and records it for JSON. A problem is an error unless `warning` is set, and only
@@ -60,38 +60,50 @@ static void print_rejected(void *ctx, const char *key, const char *text, uint64_
     fc_faults_keep(&output->faults, output->cli, key, text);
 }
 
-static void print_without_controls(const char *text)
+static void print_without_controls(struct fc_span text)
 {
-    for (; *text; text++)
-        (void)putchar((uint8_t)*text < ' ' ? ' ' : *text);
+    for (size_t i = 0; i < text.len; i++)
+        (void)putchar(text.data[i] < ' ' ? ' ' : text.data[i]);
 }
 
 /* Shows one change that a dry run would make. */
-static void print_change(void *ctx, const char *change, const struct fc_sheet_offer *offer)
+static void print_change(void *ctx, const char *outcome, const struct fc_change *change)
 {
     struct output *output = ctx;
+    struct fc_span fields = fc_span_str(change->fields);
     if (!output->cli->json) {
-        printf("%-8s %s", change, offer->key);
-        if (offer->row)
-            printf("  row %u: ", offer->row);
-        print_without_controls(offer->title);
-        for (size_t i = 0; i < offer->field_count; i++) {
-            print_without_controls(i ? ", " : " (");
-            print_without_controls(offer->fields[i]);
+        printf("%-8s %s", outcome, change->key);
+        if (change->row)
+            printf("  row %u: ", change->row);
+        print_without_controls(fc_span_str(change->title));
+        for (const char *separator = " ("; fields.len > 0; separator = ", ") {
+            (void)fputs(separator, stdout);
+            print_without_controls(fc_span_take(&fields, FC_CHANGE_FIELD_END));
         }
-        (void)puts(offer->field_count > 0 ? ")" : "");
+        (void)puts(change->fields[0] ? ")" : "");
     } else if (output->change_count++ < LISTED_MAX) {
         fc_json_object(output->changes, nullptr);
-        fc_json_text(output->changes, "change", change);
-        fc_json_text(output->changes, "key", offer->key);
-        fc_json_text(output->changes, "title", offer->title);
-        fc_json_uint(output->changes, "row", offer->row);
+        fc_json_text(output->changes, "change", outcome);
+        fc_json_text(output->changes, "key", change->key);
+        fc_json_text(output->changes, "title", change->title);
+        fc_json_uint(output->changes, "row", change->row);
         fc_json_array(output->changes, "fields");
-        for (size_t i = 0; i < offer->field_count; i++)
-            fc_json_text(output->changes, nullptr, offer->fields[i]);
+        while (fields.len > 0)
+            fc_json_span(output->changes, nullptr, fc_span_take(&fields, FC_CHANGE_FIELD_END));
         fc_json_end(output->changes);
         fc_json_end(output->changes);
     }
+}
+
+/* A row may edit a published entry, so the rules can be checked only once the plan is made. */
+static bool check_rules(void *ctx, const struct fc_plan *plan)
+{
+    struct output *output = ctx;
+    const struct fc_publisher *publisher = output->publisher;
+    const struct fc_import_content content = {.plan = plan, .publisher = publisher};
+    output->rules_status = fc_import_check_conformity(output->cli, publisher->client, &content,
+                                                      publisher->review.is_strict);
+    return output->rules_status == FC_EXIT_OK;
 }
 
 /* Closes the open array `list`, and copies it into `json` as the member `name`. */
@@ -111,7 +123,7 @@ static enum fc_exit print_json(struct output *output, const char *version)
     fc_json_hash(json, "participant", &output->publisher->participant);
     fc_json_text(json, "name", output->publisher->name);
     fc_json_text(json, "version", version);
-    fc_json_bool(json, "dry_run", output->result.dry);
+    fc_json_bool(json, "dry_run", output->plan->dry_run);
     fc_group_members_keyless_json(json, output->publisher->keyless_members);
     fc_json_uint(json, "new", output->result.counts.fresh);
     fc_json_uint(json, "changed", output->result.counts.changed);
@@ -122,8 +134,9 @@ static enum fc_exit print_json(struct output *output, const char *version)
     fc_faults_json(json, &output->faults, "entry");
     fc_json_uint(json, "errors", output->result.problem_counts[ERRORS]);
     fc_json_uint(json, "warnings", output->result.problem_counts[WARNINGS]);
-    fc_import_keys_json(json, "deleted_keys", output->result.gone.list,
-                        (size_t)output->result.counts.deleted);
+    fc_import_keys_json(json, "deleted_keys", output->plan->deleted->list,
+                        output->plan->deleted->count);
+    fc_change_review_json(json, &output->publisher->review);
     embed_list(json, "problems", output->problems);
     embed_list(json, "changes", output->changes);
     fc_json_end(json);
@@ -135,9 +148,9 @@ static enum fc_exit print_json(struct output *output, const char *version)
 static void report_audience(const struct output *output)
 {
     const char *group = output->publisher->audience.group;
-    if (output->result.dry && group)
+    if (output->plan->dry_run && group)
         fc_cli_note(output->cli, "audience: the group \"%s\"", group);
-    else if (output->result.dry)
+    else if (output->plan->dry_run)
         fc_cli_note(
             output->cli,
             "audience: everyone. Only --for GROUP restricts offers; no column or worksheet does");
@@ -147,28 +160,28 @@ static void report_audience(const struct output *output)
                     output->result.moved);
 }
 
-/* Whether the input is plainly not all that its audience has: it has no titles, lacks most of the
- * earlier entries, or lacks a service whose sizes stay. */
+/* Whether the input is plainly not all that its audience has: it has no titles, or lacks most of
+ * the earlier entries. */
 static bool is_partial(const struct output *output)
 {
     const struct fc_sheet_result *result = &output->result;
-    return result->has_updates || 2 * result->counts.gone > result->counts.held ||
-           fc_orphaned_sizes_remain(output->publisher, result->gone.list, result->gone.count);
+    return result->has_updates || 2 * result->counts.gone > result->counts.earlier;
 }
 
-/* `gone` counts the entries from earlier sheets that this input lacks. */
+/* `gone` counts the entries from earlier versions of the sheet that this input lacks. */
 static void report_kept(const struct output *output)
 {
     const struct fc_harvest_counts *counts = &output->result.counts;
     char advice[160] = "";
-    if (counts->gone <= counts->deleted || output->plan->keep)
+    if (counts->gone <= counts->deleted || output->plan->keep || output->publisher->review.holds)
         return;
     if (!is_partial(output))
         (void)snprintf(advice, sizeof advice,
                        ". If it is complete for its audience, %sadd --max-delete %" PRIu64
                        "; --dry-run lists what that deletes",
                        counts->failed ? "correct its errors and " : "", counts->gone);
-    fc_cli_note(output->cli, "kept %" PRIu64 " %s from earlier sheets that this input lacks%s",
+    fc_cli_note(output->cli,
+                "kept %" PRIu64 " %s from earlier versions of the sheet that this input lacks%s",
                 counts->gone, fc_cli_entries(counts->gone), advice);
 }
 
@@ -187,15 +200,15 @@ static enum fc_exit print_summary(struct output *output)
     if (!output->cli->json)
         printf("%s: %s%" PRIu64 " new, %" PRIu64 " changed, %" PRIu64 " unchanged, %" PRIu64
                " deleted, %" PRIu64 " failed%s%s%s\n",
-               output->publisher->name, output->result.dry ? "dry run: " : "", counts->fresh,
+               output->publisher->name, output->plan->dry_run ? "dry run: " : "", counts->fresh,
                counts->changed, counts->unchanged, counts->deleted, counts->failed, skipped,
                version ? "; version " : "", version ? version : "");
     (void)fflush(stdout);
 
     report_audience(output);
-    if (!output->cli->json && !output->result.dry)
-        fc_import_keys_print(output->cli, "deleted", output->result.gone.list,
-                             (size_t)counts->deleted);
+    if (!output->cli->json && !output->plan->dry_run)
+        fc_import_keys_print(output->cli, "deleted", output->plan->deleted->list,
+                             output->plan->deleted->count);
     const uint64_t errors = output->result.problem_counts[ERRORS];
     const uint64_t warnings = output->result.problem_counts[WARNINGS];
     if (!output->cli->json && (errors > PRINTED_MAX || warnings > PRINTED_MAX))
@@ -205,32 +218,24 @@ static enum fc_exit print_summary(struct output *output)
 
     report_kept(output);
 
+    if (status == FC_EXIT_OK && output->publisher->review.holds)
+        return FC_EXIT_PARTLY;
     if (status != FC_EXIT_OK || counts->failed == 0)
         return status;
-    if (counts->fresh + counts->changed + counts->unchanged + output->result.skipped > 0 ||
-        output->publisher->review.held > 0)
+    if (counts->fresh + counts->changed + counts->unchanged + output->result.skipped > 0)
         return FC_EXIT_PARTLY;
     return FC_EXIT_USAGE;
 }
 
-static enum fc_exit report_outcome(struct output *output, const char *path, enum fc_err err)
+static enum fc_exit report_outcome(struct output *output, enum fc_err err)
 {
     struct fc_cli *cli = output->cli;
-    switch (output->result.end) {
-    case FC_SHEET_READ:
-        break;
-    case FC_SHEET_UNREADABLE:
+    if (output->result.is_refused)
+        return output->rules_status;
+    if (output->result.is_unreadable) {
         if (cli->json && print_json(output, nullptr) != FC_EXIT_OK)
             return cli->status;
         return FC_EXIT_USAGE;
-    case FC_SHEET_NEEDS_AUDIENCE:
-        return fc_audience_refuse_unspecified(cli, output->result.restricted);
-    case FC_SHEET_TOO_MANY_DELETIONS:
-        fc_cli_warn(cli,
-                    "%s: %" PRIu64 " of %" PRIu64 " entries are no longer in the sheet; nothing "
-                    "was changed. Raise --max-delete to delete them, or omit it to keep them",
-                    path, output->result.counts.gone, output->result.counts.held);
-        return FC_EXIT_REFUSED;
     }
     enum fc_exit status = print_summary(output);
     if (err == FC_OK)
@@ -252,16 +257,16 @@ enum fc_exit fc_sheet_import_print(struct fc_cli *cli, struct fc_sheet_import im
     import.problem = print_problem;
     import.rejected = print_rejected;
     import.preview = print_change;
+    import.approve = check_rules;
     enum fc_err err = fc_sheet_import(&import, &output.result);
-    enum fc_exit status = report_outcome(&output, import.files[0].path, err);
-    /* `invalid` means that the files were refused, and were read only to list their problems. */
-    if (output.result.invalid)
-        fc_cli_warn(cli, "nothing was imported; fix the input%s",
-                    import.strict ? " or omit --strict" : "");
-
-    fc_harvest_names_finish(&output.result.gone);
+    enum fc_exit status = report_outcome(&output, err);
+    const struct fc_change_review *review = &output.publisher->review;
+    if (review->is_strict && review->has_stopped)
+        fc_cli_warn(cli, "nothing was imported; fix the input or omit --strict");
+    else if (output.result.is_unreadable && import.count > 1)
+        fc_cli_warn(cli, "nothing was imported; fix the input");
     fc_faults_finish(&output.faults);
     fc_json_destroy(output.problems);
     fc_json_destroy(output.changes);
-    return output.result.invalid ? FC_EXIT_USAGE : status;
+    return output.result.is_invalid && !output.result.is_refused ? FC_EXIT_USAGE : status;
 }

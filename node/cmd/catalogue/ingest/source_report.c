@@ -304,6 +304,12 @@ static enum fc_err connect_as(void *cli, const char *as, struct fc_publisher *ou
     return fc_publisher_connect(cli, &(struct fc_publisher_options){.as = as}, out);
 }
 
+static enum fc_err connect_for_dry_run(void *cli, const char *as, struct fc_publisher *out)
+{
+    return fc_publisher_connect(
+        cli, &(struct fc_publisher_options){.as = as, .signs_nothing = true}, out);
+}
+
 enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
                                struct fc_harvest_options options)
 {
@@ -312,7 +318,7 @@ enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
     char *contexts = nullptr;
     options.reporter = fc_cli_reporter(cli);
     options.ctx = cli;
-    options.connect = connect_as;
+    options.connect = options.dry_run ? connect_for_dry_run : connect_as;
 
     enum fc_err err = fc_source_run_open(&cli->home, source, &options, &run);
     if (err == FC_E_PROTECTED)

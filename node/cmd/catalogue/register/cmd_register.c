@@ -24,8 +24,9 @@ struct input {
     int argument_count;
     enum verb verb;
     bool dry_run, is_public, is_complete;
+    struct fc_force force;
     struct fc_list_options list;
-    struct fc_harvest limit;
+    struct fc_deletion_limit limit;
     struct fc_register_sheet_options sheet;
 };
 
@@ -34,6 +35,7 @@ static const struct fc_option options[] = {
      FC_TEXT(scheme)},
     {"dry-run", 'n', nullptr, "With import: show what would change, and publish nothing",
      FC_FLAG(dry_run)},
+    FC_FORCE_OPTION("Accept these hazards"),
     {"complete", 0, nullptr,
      "With import: the sheet is the whole register, so end the published rows that are not in it",
      FC_FLAG(is_complete)},
@@ -62,10 +64,10 @@ static void check_sheet_options(struct argp_state *state, struct input *input)
         argp_error(state, "--scheme, --dry-run, --dates and --encoding go with import");
     if (input->verb != IMPORT && (input->is_complete || input->list.map))
         argp_error(state, "--complete and --map go with import");
-    input->limit.limited = input->max_delete != nullptr;
+    input->limit.is_given = input->max_delete != nullptr;
     if (input->max_delete &&
-        (!input->is_complete || fc_number_share(input->max_delete, &input->limit.deletes_max,
-                                                &input->limit.percent) != FC_OK))
+        (!input->is_complete ||
+         fc_number_share(input->max_delete, &input->limit.max, &input->limit.is_percent) != FC_OK))
         argp_error(state, "--max-delete goes with --complete, and must be a number of rows or a "
                           "percentage such as 20%%");
     if (input->scheme)
@@ -207,8 +209,12 @@ static enum fc_exit run_subcommand(struct fc_cli *cli, struct fc_client *client,
             return status;
         return fc_register_run_list(cli, client, &participant, input->out);
     }
-    if (fc_publisher_open(cli, client, &input->key, &publisher) != FC_OK)
+    struct fc_publisher_options key = input->key;
+    key.signs_nothing = input->dry_run;
+    cli->accepts_unconfirmed = fc_force_has_unconfirmed(&input->force);
+    if (fc_publisher_open(cli, client, &key, &publisher) != FC_OK)
         return cli->status;
+    publisher.review.accepted = input->force.named;
     const enum fc_exit status = change_register(cli, &publisher, input);
     fc_publisher_close(&publisher);
     return status;

@@ -52,7 +52,8 @@ enum fc_err fc_copy_begin(struct fc_copy *copy, const char *group)
     const struct fc_batch_config config = {.ops_max = copy->publisher->ops_max,
                                            .publisher = copy->publisher,
                                            .ctx = copy,
-                                           .fault = report_refused_document};
+                                           .fault = report_refused_document,
+                                           .review.input = FC_PLAN_OWN};
     const enum fc_err err =
         fc_audience_choose(copy->publisher, &(struct fc_audience){.group = group});
     if (err != FC_OK)

@@ -8,85 +8,16 @@
  * `core.loading` is the number of full syncs under way. */
 #include "node/cmd/node/recovery/catch_up.h"
 
-#include <errno.h>
-#include <fcntl.h>
-#include <signal.h>
-#include <stdlib.h>
-#include <sys/prctl.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "node/control/cli/client.h"
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
-#include "node/state/home/restored.h"
-#include "store/util/os/file.h"
 
 enum {
     POLL_US = 50 * 1000,
     EXPLAIN_AFTER_US = 5 * 1000 * 1000,
-    LOG_BYTES = 4096, /* a node that fails to start logs a few lines */
 };
-
-static const char log_name[] = "catch-up.log";
-
-/* Runs `fedcat run` with its output in `log`. Uses fork, because posix_spawn cannot ask for a
- * signal when the parent dies. */
-static pid_t spawn_node(const struct fc_cli *cli, int log)
-{
-    char program[] = "fedcat", run[] = "run", home[] = "--home";
-    char *arguments[] = {program, run, home, cli->home.path, nullptr};
-    /* The variable tells the node that it is running only to catch up, before it has feed keys. */
-    if (setenv(FC_RESTORED_VARIABLE, "1", 1) != 0)
-        return -1;
-    pid_t parent = getpid(), child = fork();
-    if (child != 0) {
-        (void)unsetenv(FC_RESTORED_VARIABLE);
-        return child;
-    }
-    /* Checking the parent again catches one that died before prctl took effect. */
-    if (prctl(PR_SET_PDEATHSIG, SIGTERM) == 0 && getppid() == parent &&
-        dup2(log, STDOUT_FILENO) >= 0 && dup2(log, STDERR_FILENO) >= 0)
-        execv("/proc/self/exe", arguments);
-    _exit(FC_EXIT_FAILED);
-}
-
-/* Prints the log of a node that this command started and that has exited. */
-static void report_exit(const struct fc_cli *cli, const char *what)
-{
-    struct fc_buf text = {};
-    char *path = fc_home_path(&cli->home, log_name);
-    if (path && fc_file_read(path, LOG_BYTES, &text) == FC_OK && text.len > 0)
-        (void)fwrite(text.data, 1, text.len, stderr);
-    fc_buf_finish(&text);
-    fc_cli_warn(cli, "the node %s (see %s); fix that and run this command again", what,
-                path ? path : log_name);
-    free(path);
-}
-
-enum fc_exit fc_catch_up_start(struct fc_cli *cli, struct fc_catch_up *run)
-{
-    if (fc_client_node_runs(cli))
-        return FC_EXIT_OK;
-    char *path = fc_home_path(&cli->home, log_name);
-    int log = path ? open(path, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0600) : -1;
-    pid_t child = log < 0 ? -1 : spawn_node(cli, log);
-    enum fc_exit status =
-        child > 0 ? FC_EXIT_OK : fc_cli_fail(cli, fc_file_error(errno), "cannot start the node");
-    if (log >= 0)
-        close(log);
-
-    while (status == FC_EXIT_OK && !fc_client_node_runs(cli)) {
-        if (waitpid(child, nullptr, WNOHANG) != 0) {
-            report_exit(cli, "does not start");
-            status = FC_EXIT_FAILED;
-        }
-        usleep(POLL_US);
-    }
-    run->child = status == FC_EXIT_OK ? child : 0;
-    free(path);
-    return status;
-}
 
 /* Unpacks one row of the survey: [node key, operator, state, same_operator, operator's recovery
  * key, operator's name]. It also sets `same_operator` if that recovery key is one of the owners'
@@ -193,8 +124,8 @@ enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
     /* A node can still fail to start after it has answered, because it opens its control socket
      * before its HTTP port. */
     if (err != FC_OK && run->child > 0) {
-        fc_catch_up_stop(run);
-        report_exit(cli, "has stopped");
+        fc_child_node_stop(&run->child);
+        fc_child_node_report_exit(cli, "has stopped");
     }
     return status;
 }
@@ -241,11 +172,4 @@ void fc_catch_up_json(const struct fc_catch_up *run, struct fc_json *json)
         fc_json_end(json);
     }
     fc_json_end(json);
-}
-
-void fc_catch_up_stop(struct fc_catch_up *run)
-{
-    if (run->child > 0 && kill(run->child, SIGTERM) == 0)
-        waitpid(run->child, nullptr, 0);
-    run->child = 0;
 }

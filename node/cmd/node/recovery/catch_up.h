@@ -8,6 +8,7 @@
 
 #include "net/core/survey.h"
 #include "node/cmd/node/recovery/key_owners.h"
+#include "node/control/cli/child_node.h"
 #include "node/control/cli/client.h"
 
 enum { FC_CATCH_UP_WAIT_MS = 2 * 60 * 1000 }; /* a peer redials after a minute at the latest */
@@ -34,9 +35,6 @@ struct fc_catch_up {
     bool needs_pin;
 };
 
-/* Starts the node unless it runs. It logs to HOME/catch-up.log and ends with this process. */
-enum fc_exit fc_catch_up_start(struct fc_cli *cli, struct fc_catch_up *run);
-
 /* Waits until all nodes have answered, or until `wait_ms` pass without progress. It does not wait
  * for nodes of `owners`, the participants being recovered, because one of them may be the dead
  * machine. A timeout is not an error: check `run->result`. */
@@ -54,8 +52,5 @@ void fc_catch_up_print_unconfirmed(const struct fc_cli *cli, const struct fc_cat
 
 /* Adds the same nodes to an open object as "unheard". */
 void fc_catch_up_json(const struct fc_catch_up *run, struct fc_json *json);
-
-/* Stops the node if this command started it. */
-void fc_catch_up_stop(struct fc_catch_up *run);
 
 #endif

@@ -3,6 +3,7 @@
 
 #include "node/cmd/catalogue/groups/after_recovery.h"
 #include "node/cmd/catalogue/groups/missing_keys.h"
+#include "node/control/cli/confirmation.h"
 #include "node/cmd/node/peer_wait.h"
 #include "node/cmd/node/recovery/internal.h"
 #include "node/cmd/node/recovery/recovery_losses.h"
@@ -603,7 +604,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         fc_client_close(client);
         return FC_EXIT_REFUSED;
     }
-    if (fc_client_find_participant(cli, client, input.participant, &id) != FC_OK)
+    if (fc_client_find_participant(cli, client, input.participant, &id) != FC_OK ||
+        (!input.dry_run && fc_confirm_feeds_if_possible(cli, client) != FC_OK))
         status = cli->status;
     fc_client_close(client);
     if (status == FC_EXIT_OK)

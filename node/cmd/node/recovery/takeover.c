@@ -93,7 +93,8 @@ static enum fc_exit record_created_key(struct session *session, const struct fc_
 static enum fc_err sign_empty_version(const struct session *session, const struct fc_hash *id)
 {
     struct fc_buf arguments = {};
-    const struct fc_write write = {.asker = FC_ASKER_OWNER, .participant = *id};
+    const struct fc_write write = {
+        .asker = FC_ASKER_OWNER, .participant = *id, .accepts_unconfirmed = true};
     const enum fc_verb verb = fc_write_pack(&write, &arguments);
     return fc_client_call(session->client, verb, &arguments, nullptr);
 }
@@ -446,7 +447,7 @@ static enum fc_exit catch_up_with_peers(struct fc_cli *cli, struct fc_takeover *
                                         struct fc_catch_up *catch_up)
 {
     fc_cli_note(cli, "asking the other nodes for newer versions");
-    enum fc_exit status = fc_catch_up_start(cli, catch_up);
+    enum fc_exit status = fc_child_node_start(cli, &catch_up->child);
     if (status == FC_EXIT_OK)
         status = fc_catch_up_wait(cli, catch_up, takeover->owners, takeover->wait_ms);
     if (status != FC_EXIT_OK)
@@ -490,6 +491,7 @@ enum fc_exit fc_takeover_run(struct fc_cli *cli, struct fc_takeover *takeover)
     struct fc_catch_up catch_up = {};
     struct session session = {.cli = cli, .takeover = takeover, .json = fc_json_create()};
     enum fc_exit status = FC_EXIT_OK;
+    cli->accepts_unconfirmed = true; /* it asks the peers in its own way */
     if (!takeover->caught_up && !takeover->has_no_peers)
         status = catch_up_with_peers(cli, takeover, &catch_up);
     fc_json_object(session.json, nullptr);
@@ -511,7 +513,7 @@ enum fc_exit fc_takeover_run(struct fc_cli *cli, struct fc_takeover *takeover)
     fc_buf_finish(&session.taken_lines);
     fc_buf_finish(&session.key_report);
     free(session.taken_path);
-    fc_catch_up_stop(&catch_up);
+    fc_child_node_stop(&catch_up.child);
 
     /* If this takeover was the last step of a restore, that restore is now finished. */
     enum fc_err err = status == FC_EXIT_OK ? fc_restoring_end(&cli->home) : FC_OK;

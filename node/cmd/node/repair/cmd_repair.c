@@ -91,7 +91,7 @@ static enum fc_exit repair_and_report(struct fc_repair *repair)
 {
     enum fc_exit status = run_steps(repair);
     const bool was_started = repair->node.child != 0;
-    fc_catch_up_stop(&repair->node);
+    fc_child_node_stop(&repair->node.child);
     if (status == FC_EXIT_OK && !repair->is_nodeless)
         fc_repair_report_other_conditions(repair);
 

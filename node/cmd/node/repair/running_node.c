@@ -97,7 +97,7 @@ enum fc_exit fc_repair_start_node(struct fc_repair *repair)
     }
     if (!fc_client_node_runs(cli))
         fc_repair_say("starting", "the node, to compare it with the others");
-    enum fc_exit status = fc_catch_up_start(cli, &repair->node);
+    enum fc_exit status = fc_child_node_start(cli, &repair->node.child);
     if (status != FC_EXIT_OK)
         return status;
     if (fc_client_open(cli, &client) != FC_OK)
@@ -177,10 +177,25 @@ static void advise_on_pause(const struct gate_view *view)
                       "set this machine's time. If it is right, tell the members above, and "
                       "confirm it with fedcat repair at a terminal");
     else if (view->status.health.expects_peers)
-        fc_repair_say("to do", "let the node reach another operator's node, and run fedcat repair "
-                               "again. If none can be reached, run it at a terminal");
+        fc_repair_say("to do",
+                      "let the node reach another operator's node, and run fedcat repair "
+                      "again. If none can be reached, run it at a terminal; if none is left, "
+                      "add --caught-up");
     else
         fc_repair_say("to do", "wait, or confirm the time with fedcat repair at a terminal");
+}
+
+/* The operator has said that no peer is left. That holds until one connects. */
+static enum fc_exit sign_without_peers(struct fc_repair *repair)
+{
+    struct fc_finding finding;
+    fc_finding_begin(&finding, FC_REPAIR_CLOCK, FC_SIGNING_UNCONFIRMED);
+    fc_finding_propose(&finding, "sign without a peer, also after restarts, until one connects",
+                       "versions that only other nodes hold");
+    const enum fc_err err = repair->is_dry_run ? FC_OK : fc_restored_accept(&repair->cli->home);
+    fc_finding_end(repair, &finding, err == FC_OK && !repair->is_dry_run);
+    return err == FC_OK ? FC_EXIT_OK
+                        : fc_cli_fail(repair->cli, err, "%s/caught-up", repair->cli->home.path);
 }
 
 enum fc_exit fc_repair_paused_signing(struct fc_repair *repair)
@@ -202,6 +217,11 @@ enum fc_exit fc_repair_paused_signing(struct fc_repair *repair)
         return status;
     }
 
+    if (view.signing.awaits_peer && view.status.core.open == 0 && repair->options->caught_up) {
+        fc_client_close(client);
+        return sign_without_peers(repair);
+    }
+
     fc_finding_begin(&finding, FC_REPAIR_CLOCK, "signing is paused: %s", view.signing.reason);
     fc_repair_say("time", "%s here; %" PRIu32 " operators agree, %" PRIu32 " disagree",
                   fc_date_text(view.status.now_ms, date), view.signing.agreeing,
@@ -212,6 +232,9 @@ enum fc_exit fc_repair_paused_signing(struct fc_repair *repair)
                        "nothing if you are right. Otherwise the feeds stop spreading, and need "
                        "their recovery keys");
     const bool agrees = fc_repair_ask_person(repair, choose_question(&view));
+    const bool is_alone =
+        agrees && view.signing.awaits_peer && view.status.core.open == 0 &&
+        fc_repair_ask_person(repair, "Are all other operators' nodes gone for good");
     if (!agrees) {
         advise_on_pause(&view);
     } else if (fc_client_open(cli, &client) != FC_OK) {
@@ -223,7 +246,7 @@ enum fc_exit fc_repair_paused_signing(struct fc_repair *repair)
         fc_client_close(client);
     }
     fc_finding_end(repair, &finding, agrees && status == FC_EXIT_OK);
-    return status;
+    return is_alone && status == FC_EXIT_OK ? sign_without_peers(repair) : status;
 }
 
 /* -- the survey -------------------------------------------------------------------------------- */

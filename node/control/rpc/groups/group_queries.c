@@ -211,25 +211,86 @@ enum fc_err fc_service_own_export(struct fc_call *call)
     return err == FC_E_MISSING && listing.page.count == 0 ? FC_OK : err;
 }
 
+/* Appends the offer whose real key has this hash. */
+static enum fc_err find_offer(struct fc_group_owner *owner, const struct fc_hash *key_hash,
+                              bool with_document, struct fc_buf *out)
+{
+    struct fc_entry entry;
+    if (!owner->has_index)
+        return FC_E_MISSING;
+    const struct fc_restricted_id id = fc_group_owner_offer_id(owner, key_hash);
+    const struct fc_hash stored = fc_key_hash(fc_span_str(id.text));
+    const enum fc_err err = fc_group_owner_entry(owner, &stored, &entry);
+    return err == FC_OK ? put_offer(owner, &entry, with_document, out) : err;
+}
+
 /* Handles OWN_OFFER, which returns one offer with its document, given the hash of its real key. */
 enum fc_err fc_service_own_offer(struct fc_call *call)
 {
     struct fc_group_owner owner;
-    struct fc_entry entry;
     struct fc_hash participant = fc_message_get_hash(&call->in);
     struct fc_hash key_hash = fc_message_get_hash(&call->in);
     enum fc_err err = open_owner(call, &participant, &owner);
-    if (err == FC_OK && !owner.has_index)
-        err = FC_E_MISSING;
-    if (err == FC_OK) {
-        struct fc_restricted_id id = fc_group_owner_offer_id(&owner, &key_hash);
-        struct fc_hash stored = fc_key_hash(fc_span_str(id.text));
-        err = fc_group_owner_entry(&owner, &stored, &entry);
-    }
     if (err == FC_OK)
-        err = put_offer(&owner, &entry, true, &call->body);
+        err = find_offer(&owner, &key_hash, true, &call->body);
     fc_group_owner_finish(&owner);
     return err;
+}
+
+/* Appends a public entry in the form of an offer without a group. A document that is missing, taken
+ * down or damaged is left empty. */
+static enum fc_err find_public(struct fc_call *call, const struct fc_hash *participant,
+                               const struct fc_hash *key_hash, bool with_document,
+                               struct fc_buf *out)
+{
+    struct fc_own_offer found = {.entry.participant = *participant,
+                                 .encrypted_key_hash = *key_hash};
+    struct fc_entry *entry = &found.entry.entry;
+    struct fc_buf entry_buf = {}, content = {};
+    enum fc_err err = fc_replica_entry(call->replica, participant, key_hash, &entry_buf, entry);
+    if (err == FC_OK && with_document) {
+        err = fc_replica_content(call->replica, participant, key_hash, &content);
+        if (err == FC_OK)
+            found.document = fc_buf_span(&content);
+        else if (err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT)
+            err = FC_OK;
+    }
+    if (err == FC_OK) {
+        found.entry.hidden = fc_replica_hidden(call->replica, participant, entry->version);
+        fc_own_offer_put(out, &found);
+    }
+    fc_buf_finish(&entry_buf);
+    fc_buf_finish(&content);
+    return err;
+}
+
+/* Handles OWN_ENTRIES, which finds entries of any audience by the hashes of their real keys. It
+ * answers as many as fit into a page. A restricted offer that the node cannot open counts as
+ * missing; fc_write_decide refuses to replace it. */
+enum fc_err fc_service_own_entries(struct fc_call *call)
+{
+    struct fc_group_owner owner;
+    struct fc_page page = {.call = call, .max = FC_OPS_MAX};
+    struct fc_hash participant = fc_message_get_hash(&call->in), key_hash;
+    const struct fc_span hashes = fc_unpack_bin(&call->in, FC_OPS_MAX * sizeof key_hash);
+    const bool with_documents = fc_unpack_uint(&call->in, 1) == 1;
+    enum fc_err err = fc_call_ready(call);
+    const bool opens_offers = open_owner(call, &participant, &owner) == FC_OK;
+    for (size_t i = 0; i < hashes.len / sizeof key_hash && err == FC_OK && fc_page_room(&page);
+         i++) {
+        memcpy(&key_hash, hashes.data + (i * sizeof key_hash), sizeof key_hash);
+        err = find_public(call, &participant, &key_hash, with_documents, &page.items);
+        if (err == FC_E_MISSING && opens_offers)
+            err = find_offer(&owner, &key_hash, with_documents, &page.items);
+        if (err != FC_OK && !fc_group_error_is_fatal(err)) {
+            fc_pack_nil(&page.items);
+            err = FC_OK;
+        }
+        page.count++;
+    }
+    fc_group_owner_finish(&owner);
+    call->text[0] = 0;
+    return fc_page_end(&page, err);
 }
 
 /* Handles ENCRYPTED_KEYS, which maps the hashes of real keys to the key hashes of the encrypted

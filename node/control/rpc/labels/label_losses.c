@@ -14,6 +14,7 @@ enum { LOSS_FIELDS = 5, CHANGE_FIELDS = 3 };
 void fc_label_losses_finish(struct fc_label_losses *losses)
 {
     fc_buf_finish(&losses->offers);
+    fc_buf_finish(&losses->causes);
 }
 
 size_t fc_label_losses_count(struct fc_label_losses *losses)
@@ -53,6 +54,8 @@ static enum fc_err add_loss(void *ctx, const struct fc_forecast_loss *found)
         return FC_E_AGAIN;
     }
     fc_buf_append(&losses->offers, &found->offer->key_hash, sizeof found->offer->key_hash);
+    const struct fc_hash cause = fc_key_hash(found->entry);
+    fc_buf_append(&losses->causes, &cause, sizeof cause);
     if (losses->named_count < FC_LABEL_LOSSES_NAMED) {
         struct fc_label_loss loss = {.cause = found->cause};
         copy_text(loss.offer, sizeof loss.offer, fc_span_str(found->offer->key));
@@ -62,7 +65,7 @@ static enum fc_err add_loss(void *ctx, const struct fc_forecast_loss *found)
                   fc_span_str(label->issuer_name ? label->issuer_name : label->issuer));
         add_named(losses, &loss);
     }
-    return fc_buf_check(&losses->offers);
+    return losses->causes.failed ? FC_E_NOMEM : fc_buf_check(&losses->offers);
 }
 
 enum fc_err fc_label_losses_find(struct fc_label_losses *losses, struct fc_label_forecast forecast,
@@ -78,8 +81,9 @@ enum fc_err fc_label_losses_find(struct fc_label_losses *losses, struct fc_label
 
 void fc_label_losses_pack(const struct fc_label_losses *losses, struct fc_buf *out)
 {
-    fc_pack_array(out, 3);
+    fc_pack_array(out, 4);
     fc_pack_bin(out, fc_buf_span(&losses->offers));
+    fc_pack_bin(out, fc_buf_span(&losses->causes));
     fc_pack_uint(out, losses->is_truncated);
     fc_pack_array(out, losses->named_count);
     for (uint32_t i = 0; i < losses->named_count; i++) {
@@ -95,9 +99,11 @@ void fc_label_losses_pack(const struct fc_label_losses *losses, struct fc_buf *o
 
 void fc_label_losses_unpack(struct fc_label_losses *losses, struct fc_unpack *in)
 {
-    fc_unpack_array(in, 3, 3);
+    fc_unpack_array(in, 4, 4);
     const struct fc_span offers = fc_unpack_bin(in, FC_RESPONSE_BYTES_MAX);
     fc_buf_append(&losses->offers, offers.data, offers.len);
+    const struct fc_span causes = fc_unpack_bin(in, FC_RESPONSE_BYTES_MAX);
+    fc_buf_append(&losses->causes, causes.data, causes.len);
     losses->is_truncated |= fc_unpack_uint(in, 1) == 1;
     const uint32_t count = fc_unpack_array(in, 0, UINT16_MAX);
     for (uint32_t i = 0; i < count && in->err == FC_OK; i++) {

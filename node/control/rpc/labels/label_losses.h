@@ -23,6 +23,7 @@ struct fc_label_losses {
     struct fc_label_loss named[FC_LABEL_LOSSES_NAMED]; /* the first few, in detail */
     uint32_t named_count;
     struct fc_buf offers; /* the key hashes of all affected offers, with duplicates */
+    struct fc_buf causes; /* likewise, of the entries whose changes end the labels */
     bool is_truncated;    /* there are more offers, which were not counted */
 };
 

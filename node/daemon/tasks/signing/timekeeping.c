@@ -98,8 +98,10 @@ static struct fc_gate_config gate_config(const struct fc_service *service,
     return (struct fc_gate_config){
         .alone_after_us =
             alone_seconds == FC_CONFIG_NEVER ? UINT64_MAX : alone_seconds * 1000000ULL,
-        /* `restore --caught-up` is the operator's word that there is nobody to ask. */
-        .expects_peers = service->expects_peers && !fc_restored_accepted(service->home)};
+        /* `repair --caught-up` is the operator's word that there is nobody to ask. */
+        .expects_peers = service->expects_peers && !fc_restored_accepted(service->home),
+        .needs_peer = fc_signing_needs_peer(service),
+        .signs_alone = config->is_sign_alone_after_given};
 }
 
 void fc_timekeeping_init(struct fc_timekeeping *watch, struct fc_service *service,

@@ -17,6 +17,8 @@ static void add_layout(struct fc_hasher *hasher, const struct fc_sheet_layout *l
     add_text(hasher, layout->language);
     if (layout->is_of_machines)
         add_text(hasher, "machines");
+    if (layout->secrecy_mark)
+        fc_hasher_add(hasher, fc_span(&layout->secret_from, sizeof layout->secret_from));
     for (size_t i = 0; i < layout->column_count; i++) {
         const struct fc_sheet_column *column = &layout->columns[i];
         const uint32_t meaning[] = {column->is_imported, column->meaning.field, column->convention,

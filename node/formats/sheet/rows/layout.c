@@ -12,6 +12,7 @@
 
 #include "node/formats/sheet/reading.h"
 #include "node/formats/sheet/rows/renamed_columns.h"
+#include "node/formats/sheet/rows/row_hazards.h"
 
 /* Parses a heading. `has_sizes` says that its row has a heading for vCPUs or RAM. */
 static bool find_heading(const char *text, bool has_sizes, struct fc_heading *heading)
@@ -260,7 +261,7 @@ static enum fc_err read_headings(struct fc_sheet_reading *reading, struct fc_she
             continue;
         else if (column->is_imported)
             column->note = fc_sheet_note_of_heading(column->heading, &column->meaning);
-        /* Note a heading that is about who may see the offer, so that offer_cells.c can refuse rows
+        /* Note a heading that is about who may see the offer, so that row_hazards.c can report rows
          * that are marked as restricted. */
         if (!column->is_imported || fc_sheet_is_buyers_field(column->meaning.field))
             column->audience_label = fc_audience_label_of(fc_span_str(column->heading));
@@ -466,6 +467,7 @@ enum fc_err fc_sheet_find_layouts(struct fc_sheet_reading *reading)
                 err = read_headings(reading, &reading->layouts[i]);
             if (err == FC_OK)
                 choose_conventions(reading, &reading->layouts[i]);
+            fc_sheet_find_secrecy_mark(book, i, &reading->layouts[i]);
         } else if (sheet->count > 0 && !reading->options->worksheet) {
             fc_sheet_report(reading, &(struct fc_sheet_cell){.row = sheet->first}, "no_headings",
                             true, "this worksheet is not imported, because it %s (%u %s)",

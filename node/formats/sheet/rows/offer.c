@@ -10,7 +10,7 @@
 #include "node/formats/sheet/rows/member_identifier.h"
 #include "node/formats/sheet/rows/offer_cells.h"
 #include "node/formats/sheet/rows/offer_fields.h"
-#include "node/formats/sheet/rows/retitled.h"
+#include "node/formats/sheet/rows/row_hazards.h"
 #include "store/core/record/part.h"
 #include "store/model/description/document.h"
 
@@ -49,8 +49,6 @@ static void patch_entry(struct fc_sheet_reading *reading)
         return;
     fc_sheet_update_member_identifier(reading, old_publisher);
 
-    if (old_title && model->origin != FC_ORIGIN_READ_ONLY)
-        fc_sheet_check_retitled(reading, old_title);
     enum fc_sheet_kind kind = fc_sheet_kind_of(model->subject);
     if (needs_title && !first_value(model, FC_COL_TITLE))
         report_missing(reading, FC_COL_TITLE, "the title is missing: add one, or remove the row");
@@ -168,6 +166,7 @@ static enum fc_err apply_rows(struct fc_sheet_reading *reading, const struct fc_
             return FC_OK;
     }
     patch_entry(reading);
+    fc_sheet_check_row_hazards(reading);
     return FC_OK;
 }
 
@@ -197,6 +196,8 @@ static enum fc_err build_offer(struct fc_sheet_reading *reading, const struct fc
     if (err == FC_OK && changed)
         err = write_entry(reading, key);
 
+    if (err == FC_OK)
+        err = fc_sheet_flush_hazards(reading, key);
     offer->change = outcome_of(reading);
     offer->title = title ? title : "";
     offer->exported = reading->export_version;

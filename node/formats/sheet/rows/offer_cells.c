@@ -25,28 +25,6 @@ static void append_cell(struct fc_sheet_model *model, struct fc_sheet_cell **lis
         **list = cell;
 }
 
-/* Fails an offer whose author seems to believe that this cell restricts who can see it, as with
- * "no" under the heading "Public". No column does that, so the offer would be published to
- * everyone. */
-static void check_audience(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell)
-{
-    /* `label` says whether the column's heading is about visibility. The check is skipped if the
-     * user has stated an audience with --for or --public. */
-    const enum fc_audience_label label = cell->column->audience_label;
-    if (reading->options->audience_stated || reading->failed ||
-        !fc_audience_asks_secrecy(label, fc_span_str(cell->text)))
-        return;
-    /* A placeholder such as "-" or "n/a" asks for nothing, except under a heading like "Public",
-     * where it may mean "no". A question mark does not count as a placeholder here. */
-    if (label != FC_LABEL_IS_PUBLIC && fc_local_is_placeholder(cell->text) && cell->text[0] != '?')
-        return;
-    fc_sheet_report(reading, cell, "audience", false,
-                    "\"%.60s\" suggests that this offer is not public, but no column restricts an "
-                    "offer: import such rows separately with --for GROUP. To publish them to "
-                    "everyone, clear the cell or import with --public",
-                    cell->text);
-}
-
 static void keep_tax_cell(struct fc_sheet_reading *reading, struct fc_sheet_cell cell)
 {
     struct fc_sheet_cell *copy = nullptr;
@@ -139,7 +117,6 @@ static void collect_row(struct fc_sheet_reading *reading, struct fc_sheet_row *r
             keep_tax_cell(reading, cell);
             continue;
         }
-        check_audience(reading, &cell);
         /* Warn if a column that is not imported holds a status such as "discontinued". */
         if (!column->is_imported && fc_sheet_find_status(cell.text))
             fc_sheet_report(reading, &cell, "unclear_value", true,

@@ -126,6 +126,7 @@ enum fc_err fc_sheet_read(struct fc_span bytes, const struct fc_sheet_options *o
     fc_spill_free(reading->groups, reading->group_cap * sizeof *reading->groups);
     free(reading->next_rows);
     fc_spill_text_finish(&reading->keys);
+    fc_buf_finish(&reading->hazards);
     fc_buf_finish(&reading->current);
     fc_buf_finish(&reading->document);
     fc_buf_finish(&reading->service_countries);

@@ -195,11 +195,12 @@ static void report_conflict(struct fc_sheet_reading *reading, const struct compa
         start = place.text[i] == ' ' ? i + 1 : start;
     place.text += start;
     place.published += start;
-    fc_sheet_report(reading, &place, "edit_conflict", false,
-                    "the offer now has \"%s%.120s\", and the sheet has \"%s%.120s\". It was "
-                    "changed after the export, by someone else or by an earlier import of this "
-                    "sheet: edit a new export, or overwrite it with --force",
-                    start ? "…" : "", place.published, start ? "…" : "", place.text);
+    fc_sheet_report_hazard(
+        reading, &place, FC_HAZARD_CONFLICT, "edit_conflict",
+        "the offer now has \"%s%.120s\", and the sheet has \"%s%.120s\". It was "
+        "changed after the export, by someone else or by an earlier import of this "
+        "sheet: edit a new export",
+        start ? "…" : "", place.published, start ? "…" : "", place.text);
 }
 
 /* Whether a column has changed since the export, and the rows would change it again. */
@@ -288,8 +289,8 @@ static const struct fc_sheet_text *digest_as_exported(struct fc_sheet_reading *r
 }
 
 /* If the entry has changed since the export, applies the rows on trial. Rows that would undo the
- * change are an error if they were edited, and are skipped otherwise. Returns whether the trial was
- * made. */
+ * change are a conflict if they were edited, and are skipped otherwise. Returns whether the trial
+ * was made. */
 static bool check_conflicts(struct fc_sheet_reading *reading, struct comparison *comparison,
                             fc_sheet_trial *try_rows)
 {
@@ -317,7 +318,7 @@ static bool check_conflicts(struct fc_sheet_reading *reading, struct comparison 
      * - The rows are valid and overwrite nothing: they are imported.
      * - They are edited and invalid: they fail with their own errors.
      * - They are edited and overwrite a change: count_overwritten reports each conflict, because
-     *   `edited` is passed as its `report`. That fails the offer.
+     *   `edited` is passed as its `report`. The review holds the offer.
      * - They are edited, but the offer was removed: that is a conflict too.
      * - Otherwise they are unedited and merely outdated, and are skipped. */
     const bool edited = is_edited(comparison, valid && !removal);
@@ -333,10 +334,11 @@ static bool check_conflicts(struct fc_sheet_reading *reading, struct comparison 
             "import it anyway",
             place.text, removal ? removal : "changed");
     else if (removal)
-        fc_sheet_report(reading, &place, "edit_conflict", false,
-                        "\"%.100s\" was edited, but the offer was %s after the export: remove its "
-                        "rows, or publish it again with --force",
-                        place.text, removal);
+        fc_sheet_report_hazard(
+            reading, &place, FC_HAZARD_CONFLICT, "edit_conflict",
+            "\"%.100s\" was edited, but the offer was %s after the export: remove its "
+            "rows",
+            place.text, removal);
     return true;
 }
 

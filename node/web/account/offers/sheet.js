@@ -1,6 +1,6 @@
 /* Uploading a spreadsheet: its problems and a preview of the changes, then publishing.
  *
- * The file is sent twice. The first request returns a plan (node/http/offers/sheet_plan.c), which lists the offers
+ * The file is sent twice. The first request returns a plan (node/http/offers/upload_plan.c), which lists the offers
  * that would change and the problems found. The second request publishes. It carries the plan's hash, `plan.plan`,
  * to confirm what the user has seen. */
 import { h, icon, replace } from "../../js/dom.js";

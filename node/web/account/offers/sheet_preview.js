@@ -1,6 +1,6 @@
 /* The preview of a spreadsheet upload: conflicts, problems, recommendations, and old and new values.
  *
- * It shows the plan that the node returns (node/http/offers/sheet_plan.c). `plan.problems` are the problems found
+ * It shows the plan that the node returns (node/http/offers/upload_plan.c). `plan.problems` are the problems found
  * while reading the cells. `plan.offers` are the offers to add or change, each with its violations of the
  * federation's rules in `results`. `plan.columns` says which RDF property each column fills. */
 import { filterList, unreadList } from "../../js/buyer_filters.js";

@@ -1,4 +1,4 @@
-#include "node/ingest/lists/guard.h"
+#include "node/ingest/lists/overlap.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -11,14 +11,13 @@
 enum verdict {
     SAME_LIST,
     OTHER_LIST,
-    LOSES_PRICE,
     BY_HAND,        /* an offer with its own id, which was published without a list */
     SHARED_SERVICE, /* the same service, from another list */
     VERDICTS
 };
 
 struct check {
-    const struct fc_list_guard *guard;
+    const struct fc_list_overlap *overlap;
     struct fc_harvest_keys in_feed;
     uint64_t counts[VERDICTS];
 };
@@ -53,22 +52,22 @@ static enum verdict compare(const struct fc_price_list *list, const struct fc_do
         !fc_span_begins(fc_span_str(before->variant_of), fc_span_str(list->prefix));
     if (!is_same_list && (!is_from_rows || has_other_service))
         return OTHER_LIST;
-    return before->plans.count > 0 && after->plans.count == 0 ? LOSES_PRICE : SAME_LIST;
+    return SAME_LIST;
 }
 
-static enum fc_err judge(const struct fc_list_guard *guard, const struct fc_hash *key_hash,
+static enum fc_err judge(const struct fc_list_overlap *overlap, const struct fc_hash *key_hash,
                          struct fc_span document, enum verdict *verdict)
 {
     struct fc_buf content = {};
     struct fc_document old = {}, fresh = {};
-    enum fc_err err = fc_held_content_anywhere(guard->publisher, key_hash, &content);
+    enum fc_err err = fc_held_content_anywhere(overlap->publisher, key_hash, &content);
     *verdict = SAME_LIST;
     if (err == FC_OK && !fc_span_eq(fc_buf_span(&content), document)) {
         *verdict = OTHER_LIST;
         if (fc_document_read(fc_buf_span(&content), &old, nullptr) == FC_OK &&
             fc_document_read(document, &fresh, nullptr) == FC_OK)
-            *verdict =
-                compare(guard->list, &old, &fresh, fc_sheet_listed_document(fc_buf_span(&content)));
+            *verdict = compare(overlap->list, &old, &fresh,
+                               fc_sheet_listed_document(fc_buf_span(&content)));
     }
     fc_document_finish(&old);
     fc_document_finish(&fresh);
@@ -79,21 +78,29 @@ static enum fc_err judge(const struct fc_list_guard *guard, const struct fc_hash
 static enum fc_err check_document(void *ctx, const char *key, struct fc_span document)
 {
     struct check *check = ctx;
-    const struct fc_list_guard *guard = check->guard;
+    const struct fc_list_overlap *overlap = check->overlap;
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
     enum verdict verdict;
     if (!fc_harvest_keys_have(&check->in_feed, &key_hash) ||
-        fc_harvest_keys_have(guard->own[0], &key_hash) ||
-        fc_harvest_keys_have(guard->own[1], &key_hash))
+        fc_harvest_keys_have(overlap->own[0], &key_hash) ||
+        fc_harvest_keys_have(overlap->own[1], &key_hash))
         return FC_OK;
-    const enum fc_err err = judge(guard, &key_hash, document, &verdict);
-    const bool is_taken = fc_harvest_keys_have(guard->other_sources, &key_hash);
+    const enum fc_err err = judge(overlap, &key_hash, document, &verdict);
+    const bool is_taken = fc_harvest_keys_have(overlap->other_sources, &key_hash);
     if (is_taken && verdict != SHARED_SERVICE)
         verdict = OTHER_LIST;
-    else if (guard->forces && !is_taken)
+    else if ((overlap->publisher->review.accepted & FC_HAZARD_REPLACES) && !is_taken)
         verdict = SAME_LIST;
     check->counts[verdict]++;
-    return err;
+    if (err != FC_OK || verdict != OTHER_LIST)
+        return err;
+    const struct fc_hazard_finding finding = {
+        .hazard = FC_HAZARD_REPLACES,
+        .key = key,
+        .problem = {.code = "other_list",
+                    .message = "it would replace an entry of another list. Give this list its own "
+                               "keys with --base; if a source reads it, use fedcat source run"}};
+    return fc_hazard_findings_add(overlap->findings, &finding);
 }
 
 static bool is_about_another(void *subject, const struct fc_rdf_triple *triple)
@@ -103,7 +110,7 @@ static bool is_about_another(void *subject, const struct fc_rdf_triple *triple)
 
 static enum fc_err check_service(const struct check *check, struct fc_error *error)
 {
-    const char *key = check->guard->list->settings.service;
+    const char *key = check->overlap->list->settings.service;
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key ? key : ""));
     if (!key || fc_harvest_keys_have(&check->in_feed, &key_hash))
         return FC_OK;
@@ -112,30 +119,10 @@ static enum fc_err check_service(const struct check *check, struct fc_error *err
                         "service first; fedcat list shows the keys");
 }
 
-static enum fc_err refuse_conflicts(const struct check *check, struct fc_error *error)
+enum fc_err fc_list_overlap_find(struct fc_list_overlap *overlap, struct fc_error *error)
 {
-    const bool is_import = !check->guard->other_sources;
-    const char *force = is_import ? "--force" : "source run --take-over";
-    const bool is_other = check->counts[OTHER_LIST] > 0;
-    const uint64_t count = check->counts[is_other ? OTHER_LIST : LOSES_PRICE];
-    if (count == 0)
-        return FC_OK;
-    const char *advice = "";
-    if (is_import && is_other)
-        advice = ". If a source reads this list, use fedcat source run instead";
-    return fc_error_set(error, FC_E_FORMAT,
-                        "nothing was changed, because it would %s %" PRIu64 " %s%s. Give this "
-                        "list its own keys with --base, or replace them with %s%s",
-                        is_other ? "replace" : "drop the prices of", count,
-                        count == 1 ? "entry" : "entries", is_other ? " of another list" : "", force,
-                        advice);
-}
-
-enum fc_err fc_list_guard_check(const struct fc_list_guard *guard, bool *may_replace,
-                                struct fc_error *error)
-{
-    const struct fc_publisher *publisher = guard->publisher;
-    struct check check = {.guard = guard};
+    const struct fc_publisher *publisher = overlap->publisher;
+    struct check check = {.overlap = overlap};
     enum fc_err err =
         fc_client_entries(publisher->client, &publisher->participant, note_entry, &check.in_feed);
     if (err == FC_OK)
@@ -146,14 +133,13 @@ enum fc_err fc_list_guard_check(const struct fc_list_guard *guard, bool *may_rep
     if (err == FC_OK || err == FC_E_MISSING) /* nothing was published yet */
         err = check_service(&check, error);
     if (err == FC_OK)
-        err = fc_newest_each(guard->documents, &check, check_document);
-    if (err == FC_OK)
-        err = refuse_conflicts(&check, error);
+        err = fc_newest_each(overlap->documents, &check, check_document);
     if (err == FC_OK && check.counts[SHARED_SERVICE] > 0) {
-        fc_rdf_id service = fc_rdf_find_iri(guard->documents, guard->list->service_key);
-        fc_rdf_filter(guard->documents, is_about_another, &service);
+        fc_rdf_id service = fc_rdf_find_iri(overlap->documents, overlap->list->service_key);
+        fc_rdf_filter(overlap->documents, is_about_another, &service);
     }
-    *may_replace = check.counts[BY_HAND] == 0;
+    overlap->replaced = check.counts[OTHER_LIST];
+    overlap->has_own_keys = check.counts[BY_HAND] == 0;
     free(check.in_feed.list);
     return err;
 }

@@ -1,4 +1,4 @@
-#include "node/formats/sheet/rows/retitled.h"
+#include "node/control/change/titles.h"
 
 #include <strings.h>
 
@@ -40,8 +40,7 @@ static bool has_word(const struct title *title, struct fc_span word)
     return false;
 }
 
-/* Whether most words of the shorter title are in the other. */
-static bool are_related(const char *a, const char *b)
+bool fc_titles_are_related(const char *a, const char *b)
 {
     struct title titles[2];
     size_t shared = 0;
@@ -58,29 +57,4 @@ static bool are_related(const char *a, const char *b)
         if (has_word(longer, shorter->words[i]))
             shared++;
     return 2 * shared > shorter->count;
-}
-
-void fc_sheet_check_retitled(struct fc_sheet_reading *reading, const struct fc_sheet_statement *old)
-{
-    struct fc_sheet_model *model = &reading->model;
-    const struct fc_sheet_cell *cell = fc_sheet_cells_of(reading, &reading->merged, FC_COL_TITLE);
-    const char *before = fc_sheet_render_value(model, FC_COL_TITLE, old), *after = nullptr;
-    /* The rows have already been applied. Look for a related title in the old title's language. */
-    for (struct fc_sheet_statement *each =
-             fc_sheet_find_statement(model->subject->first, old->predicate);
-         each; each = fc_sheet_find_statement(each->next, old->predicate)) {
-        if (strcasecmp(each->language, old->language) != 0)
-            continue;
-        after = fc_sheet_render_value(model, FC_COL_TITLE, each);
-        if (are_related(before, after))
-            return;
-    }
-    if (!cell || !after)
-        return;
-    struct fc_sheet_cell place = *cell;
-    place.text = before;
-    fc_sheet_report(reading, &place, "title_replaced", true,
-                    "\"%.100s\" replaces the existing offer \"%.100s\". If they are different "
-                    "offers, give them different IDs",
-                    after, before);
 }
