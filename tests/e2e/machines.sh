@@ -28,6 +28,10 @@ publish() { # NODE NAME [TEXT]: its messages are in the file "out"
     offer "$SCRATCH/docs" "${@:2}"
     fc "$1" publish "$SCRATCH/docs/$2.json" >"$SCRATCH/out" 2>&1
 }
+force_publish() { # the same, although no peer has confirmed the feed
+    offer "$SCRATCH/docs" "${@:2}"
+    fc "$1" publish --force=unconfirmed "$SCRATCH/docs/$2.json" >"$SCRATCH/out" 2>&1
+}
 has() { fc "$1" get "https://offers.example/$2" >/dev/null 2>&1; }
 lacks() { ! has "$@"; }
 signing_is() { status_has "$1" ".signing == \"$2\""; }

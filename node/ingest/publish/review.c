@@ -60,7 +60,12 @@ static void write_remedy(const struct fc_change_review *review, const struct fc_
 {
     const enum fc_hazard hazard = found->finding.hazard;
     char options[FC_REVIEW_OPTION_BYTES];
-    if (review->source)
+    if (review->source && hazard == FC_HAZARD_EXPOSES)
+        (void)snprintf(out, REMEDY_BYTES,
+                       "Add the source again with --for GROUP. If it is meant for everyone, run: "
+                       "fedcat source run %s --force=exposes",
+                       review->source);
+    else if (review->source)
         (void)snprintf(out, REMEDY_BYTES, "If that is right, run: fedcat source run %s %s",
                        review->source, fc_change_review_source_options(hazard, options));
     else if (hazard == FC_HAZARD_EXPOSES)

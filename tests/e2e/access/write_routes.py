@@ -143,7 +143,8 @@ def expected(name, caller, kind, audience):
         return "partners" if sends and audience == "partners" else None
     if route.effect != "put":
         return "deleted" if route.effect == "delete" else "revoked"
-    return audience or ("public" if kind != "restricted" else "partners" if route.edits else None)
+    keeps_audience = route.edits or name == SHEET
+    return audience or ("public" if kind != "restricted" else "partners" if keeps_audience else None)
 
 
 def listed(*kinds):
@@ -201,6 +202,7 @@ class Writes(unittest.TestCase):
             query += f"&participant={FIRM}"
         body = route.body and route.body(entry)
         if name == SHEET:
+            query += "&force=replaces"  # the new title is unrelated to the old
             status, text = request("POST", f"{path}/preview?{query}", body, token)
             query += "&plan=" + (json.loads(text).get("plan") or "0" if status == 200 else "0")
         return request(method, f"{path}?{query}", body, token)

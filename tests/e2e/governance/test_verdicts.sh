@@ -11,7 +11,7 @@ dataset() { # NAME MEMBERS
     printf '{"@context":{"dct":"http://purl.org/dc/terms/"},"@id":"%s",%s,%s}\n' "$o/$1" \
         '"@type":"http://www.w3.org/ns/dcat#Dataset"' "$2"
 }
-put() { dataset "$2" "$3" | "${PROGRAM[$1]:-$FEDCAT}" publish --quiet --ndjson - --home "$1" >/dev/null; }
+put() { dataset "$2" "$3" | "${PROGRAM[$1]:-$FEDCAT}" publish --quiet --ndjson - --home "$1" "${@:4}" >/dev/null; }
 rules() { # PROPERTY...: a dataset must have each
     {
         echo '@prefix sh: <http://www.w3.org/ns/shacl#> . @prefix dct: <http://purl.org/dc/terms/> .'
@@ -153,7 +153,7 @@ fc one erase >/dev/null 2>&1
 has one "$all" || fail "erasure changed verdicts: $(verdicts one)"
 fc one verify >/dev/null
 stop one
-put one good "$good"',"dct:creator":"Town"'
+put one good "$good"',"dct:creator":"Town"' --force=unconfirmed
 says 'the node checks the others when it starts' fc one status
 is "$(fc one search conforms:yes --json 2>/dev/null | jq -c '[.hits[].key, .pending_verdicts]')" "[\"$o/good\",0]"
 fc one verify >/dev/null

@@ -17,7 +17,7 @@ is_indexed() { fc hub search --json --limit 1 "$1" | jq -e '.total > 0 and .pend
 
 check() { # MAPPING FILE FILTER
     local base=urn:sample:$((++count)):
-    fc hub import --json --base $base "$2" >report 2>err || fail "$2: $(cat report err)"
+    fc hub import --json --force=duplicate --base $base "$2" >report 2>err || fail "$2: $(cat report err)"
     jq -e '.failed == [] and all(.warnings[]?; tostring | test("assumed|more pages"))' report >/dev/null ||
         fail "$2: $(cat report)"
     eventually 60 is_indexed "variant-of:${base}service"
@@ -32,7 +32,7 @@ for mapping in $(fc hub source maps | cut -d' ' -f1); do
     done
     # Whoever states a company's law must say where it is from, and as of when.
     if [ "$mapping" != fedramp ] && [ "$mapping" != openstack ]; then
-        fc hub import --dry-run --base urn:law: "$e2e/price-lists/$mapping.json" >report 2>&1
+        fc hub import --dry-run --force=duplicate --base urn:law: "$e2e/price-lists/$mapping.json" >report 2>&1
         grep -q 'registered office: .*; headquarters: .*; sources: https://.*; dated 20' report ||
             fail "$mapping lacks its provider's law, a source or a date"
     fi

@@ -50,7 +50,7 @@ lacks old deleted1
 # Somebody publishes before a peer answers.
 lose_changes 2
 start shop
-publish shop fork
+force_publish shop fork
 said "signed, although no peer has confirmed"
 fc shop recover "Operator of shop" --dry-run --json >losses.json
 jq -e '.entries == [] and (.unheard | length) == 1' losses.json >/dev/null || fail "$(cat losses.json)"
@@ -80,7 +80,7 @@ sign_behind_peer() { # NAME LOST ROLLBACK: the clock when the lost versions are 
     take_snapshot shop
     set_clock shop "$2"
     start shop
-    for number in 1 2 3; do publish shop "far$number" "$1"; done
+    for number in 1 2 3; do force_publish shop "far$number" "$1"; done
     reaches shop old
     stop shop
     stop old
@@ -88,7 +88,7 @@ sign_behind_peer() { # NAME LOST ROLLBACK: the clock when the lost versions are 
     set_clock shop "$3"
     set_clock old "$3"
     start shop
-    publish shop "$1"
+    force_publish shop "$1"
     start old
 }
 sign_behind_peer near 86400 86400

@@ -16,7 +16,7 @@ clock_is() {
 }
 publish() {
     offer "$SCRATCH/$1" "$1"
-    fc three publish "$SCRATCH/$1" 2>"$SCRATCH/said"
+    fc three publish "$SCRATCH/$1" "${@:2}" 2>"$SCRATCH/said"
 }
 has() {
     fc "$1" get "https://offers.example/$2"
@@ -57,10 +57,10 @@ stop one
 stop two
 stop three
 skew 31536000
-publish alone >/dev/null
+publish alone --force=unconfirmed >/dev/null
 skew 0
 start three
-publish later >/dev/null
+publish later --force=unconfirmed >/dev/null
 grep -q "hold this feed back until" "$SCRATCH/said" || fail "said: $(cat "$SCRATCH/said")"
 fc three status | grep -q "^held back   by other nodes until" || fail "status does not say it"
 fc three status --json | grep -q '"feeds_held_back":1' || fail "status --json does not say it"

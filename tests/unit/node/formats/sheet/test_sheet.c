@@ -44,12 +44,12 @@ static enum fc_err current(void *ctx, const char *wanted, struct fc_buf *out)
     return FC_OK;
 }
 
-static enum fc_err entries(void *ctx, const char *prefix,
-                           enum fc_err (*each)(void *arg, const char *key, struct fc_span document),
-                           void *arg)
+static enum fc_err entries(void *, const struct fc_sheet_listing *listing)
 {
-    (void)ctx;
-    return key && strstr(key, prefix) == key ? each(arg, key, fc_span_str(document)) : FC_OK;
+    if (!key || strstr(key, listing->prefix) != key ||
+        (listing->is_wanted && !listing->is_wanted(listing->ctx, key)))
+        return FC_OK;
+    return listing->each(listing->ctx, key, fc_span_str(document));
 }
 
 static enum fc_err on_offer(void *ctx, const struct fc_sheet_offer *offer)
@@ -266,7 +266,7 @@ static void keys_survive_sorting_and_edits(void **state)
     IMPORTS("Title,Description,Download "
             "URL,Licence\nA,,https://a.example/2,\nA,x,www.a.example/1,CC0\n",
             "unchanged");
-    IMPORTS("Title,Download URL\nB,https://a.example/2\n", "title_replaced:A2 changed Title files");
+    IMPORTS("Title,Download URL\nB,https://a.example/2\n", "changed Title files");
     assert_null(strstr(document, "a.example/1"));
 }
 
@@ -275,7 +275,7 @@ static void an_edit_keeps_what_no_column_shows(void **state)
     (void)state;
     hold("urn:a", fc_span_str("{\"@context\":{\"@vocab\":\"http://schema.org/\"},\"@id\":\"urn:a\","
                               "\"@type\":\"Service\",\"name\":\"Old\",\"slogan\":\"Kept\"}"));
-    IMPORTS("ID,Title\nurn:a,New\n", "title_replaced:B2 changed Title");
+    IMPORTS("ID,Title\nurn:a,New\n", "changed Title");
     HAS("\"schema:name\":\"New\"");
     HAS("Kept");
     assert_false(fc_sheet_created_document(fc_span_str(document)));

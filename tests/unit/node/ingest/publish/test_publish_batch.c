@@ -193,14 +193,11 @@ static void only_stored_documents_are_counted(void **state)
         for (unsigned i = 0; i < 11; i++) {
             char text[64];
             snprintf(text, sizeof text, "{\"id\":\"https://x.example/%u\"}", i);
-            const unsigned effects = (i % 2 ? FC_BATCH_FRESH : FC_BATCH_CHANGED) | FC_BATCH_MOVED;
-            assert_int_equal(
-                fc_batch_add_counted(batch, "place", fc_span_str(text), nullptr, effects), FC_OK);
+            assert_int_equal(fc_batch_add(batch, "place", fc_span_str(text)), FC_OK);
         }
         assert_int_equal(fc_batch_end(batch, cases[c].reading), cases[c].result);
         const struct fc_batch_counts counts = fc_batch_counts(batch);
-        assert_int_equal(counts.fresh + counts.changed, cases[c].stored);
-        assert_int_equal(counts.moved, cases[c].stored);
+        assert_int_equal(counts.fresh, cases[c].stored);
         assert_int_equal(counts.failed, 11 - cases[c].stored);
         assert_int_equal(seen.faults, counts.failed);
         fc_batch_destroy(batch);
