@@ -126,6 +126,10 @@ refused() {
     grep -q -- "$words" "$SCRATCH/err" || fail "no word of \"$words\": $(cat "$SCRATCH/err")"
 }
 
+# For tests of how input is read, whose edits the review would hold.
+# shellcheck disable=SC2034 # the tests use it
+ANY_EDIT=--force=price,loses,unread,duplicate,replaces
+
 # answering ANSWER COMMAND...: runs it on a terminal, and types the answer
 answering() {
     python3 -c 'import os, pty, sys; sys.exit(os.waitstatus_to_exitcode(pty.spawn(sys.argv[1:])))' \

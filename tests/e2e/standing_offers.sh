@@ -16,7 +16,7 @@ publish_standing_offers() {
     becomes "kept older renamed resold" hits hub "name:depot attested:iso-27001 -vcpu:stated"
 
     must fc hub register import yard-withdrawn.csv --as inspectors.example
-    must fc hub import yard-resold.csv "${as[@]}"
+    must fc hub import --force=loses yard-resold.csv "${as[@]}"
     must fc hub set-status deprecated $yard/older "${as[@]}"
     must fc hub set-status ended $yard/stopped $yard/closed "${as[@]}"
     must fc hub set-status revoked $yard/faulty $yard/cancelled "${as[@]}"

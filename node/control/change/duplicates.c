@@ -17,7 +17,7 @@ struct search {
     size_t title_count, title_cap;
     size_t item;                    /* that is being read */
     const struct fc_feed_item *old; /* the entry that is being compared */
-    const char *old_title;
+    const char *old_title, *old_list;
 };
 
 typedef enum fc_err identity_visit(struct search *search, const struct fc_hash *identity);
@@ -101,13 +101,26 @@ static enum fc_err add_new_entry(struct search *search)
     return err;
 }
 
+/* A provider's lists for two regions often name their service alike. */
+static bool is_from_another_list(const struct search *search, size_t index)
+{
+    struct fc_plan *plan = search->plan;
+    struct fc_document document = {};
+    const bool differs = search->old_list &&
+                         fc_plan_describe(plan, fc_plan_document_of(plan, &plan->items[index]),
+                                          nullptr, &document) == FC_OK &&
+                         document.about.list && strcmp(document.about.list, search->old_list) != 0;
+    fc_document_finish(&document);
+    return differs;
+}
+
 static enum fc_err report_twins(struct search *search, const struct fc_hash *identity)
 {
     struct fc_plan *plan = search->plan;
     struct fc_plan_twins *twins = &plan->twins;
     const size_t *index =
         fc_hash_map_get(&search->identities, fc_span(identity->b, sizeof identity->b / 2));
-    if (!index)
+    if (!index || is_from_another_list(search, *index))
         return FC_OK;
     if (!fc_list_room(twins->existing, twins->count, twins->existing_cap) ||
         !fc_list_room(twins->items, twins->count, twins->item_cap))
@@ -122,13 +135,13 @@ static enum fc_err report_twins(struct search *search, const struct fc_hash *ide
     if (item->found & FC_HAZARD_DUPLICATE)
         return FC_OK;
     item->has_secret_twin = is_restricted;
-    return fc_plan_find(
-        plan, item, FC_HAZARD_DUPLICATE,
-        (struct fc_sheet_problem){
-            .code = "duplicate", .value = search->old_title, .published = search->old->key},
-        "\"%.100s\" would be listed twice, because %.300s has it already. If they are the same, "
-        "use that entry's ID",
-        search->old_title, search->old->key);
+    return fc_plan_find(plan, item, FC_HAZARD_DUPLICATE,
+                        (struct fc_sheet_problem){.code = "duplicate",
+                                                  .value = search->old_title,
+                                                  .published = search->old->key},
+                        "\"%.100s\" is published already, as %.300s. If they are the same, "
+                        "use that entry's ID",
+                        search->old_title, search->old->key);
 }
 
 static bool is_lacking(const struct fc_plan *plan, const struct fc_feed_item *old)
@@ -150,6 +163,7 @@ static enum fc_err compare_entry(void *ctx, size_t, const struct fc_feed_item *o
     enum fc_err err = fc_plan_describe(plan, old->document, nullptr, &document);
     search->old = old;
     search->old_title = document.name;
+    search->old_list = document.about.list;
     if (err == FC_OK)
         err = each_identity(search, &document, report_twins);
     fc_document_finish(&document);

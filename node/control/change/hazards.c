@@ -142,7 +142,11 @@ static enum fc_err check_title(const struct comparison *comparison)
     const struct fc_desc_texts old = comparison->old.about.titles;
     const struct fc_desc_texts new = comparison->new.about.titles;
     const char *before = nullptr, *after = nullptr;
-    if (comparison->item->names_its_entry || !comparison->new.kind ||
+    /* A record without an IRI has got its key because the rest of it matches that entry. */
+    const bool is_matched =
+        fc_span_begins(fc_span_str(fc_plan_key_of(comparison->plan, comparison->item)),
+                       fc_span_str("urn:fedcat:unnamed:"));
+    if (comparison->item->names_its_entry || is_matched || !comparison->new.kind ||
         (comparison->plan->options.is_harvest && strcmp(comparison->new.kind, "service") != 0))
         return FC_OK;
     for (uint32_t i = 0; i < old.count; i++) {
@@ -242,7 +246,7 @@ static enum fc_err check_put(struct fc_plan *plan, struct fc_plan_item *item,
     enum fc_err err = choose_audience(plan, item);
     const struct fc_span document = fc_plan_document_of(plan, item);
     const bool is_same = document.len == 0 || fc_span_eq(document, old->document);
-    if (is_same && item->audience == item->old_audience) {
+    if (is_same && item->audience == item->old_audience && !plan->options.sends_unchanged) {
         item->is_void = true;
         plan->unchanged++;
         return err;

@@ -39,6 +39,7 @@ struct fc_cli {
     bool changes_sent;           /* the node or its store was asked to change something */
     bool has_reserved_node;      /* see fc_child_node_reserve */
     bool accepts_unconfirmed;    /* it signs although no peer has confirmed the feed */
+    bool is_held_unconfirmed;    /* it has said that it does not */
     char cut_off[200];           /* "CAUSE; REMEDY" if the node went away, else empty */
     bool cut_off_untold;         /* no message has included that yet */
 };

@@ -127,11 +127,12 @@ static void report_hold(struct fc_cli *cli)
         fc_json_end(json);
         (void)fc_cli_print_json(cli, json);
     }
-    cli->status = FC_EXIT_PARTLY;
 }
 
 enum fc_err fc_confirm_feeds(struct fc_cli *cli, struct fc_client *client)
 {
+    if (cli->is_held_unconfirmed) /* a harvest connects several times */
+        return FC_E_DENIED;
     const enum fc_err err = cli->accepts_unconfirmed ? FC_OK : await(cli, client, is_confirmed);
     if (err != FC_E_AGAIN)
         return err;
@@ -139,6 +140,8 @@ enum fc_err fc_confirm_feeds(struct fc_cli *cli, struct fc_client *client)
     if (cli->accepts_unconfirmed)
         return FC_OK;
     report_hold(cli);
+    cli->is_held_unconfirmed = true;
+    cli->status = FC_EXIT_PARTLY;
     return FC_E_DENIED;
 }
 

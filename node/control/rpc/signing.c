@@ -7,6 +7,7 @@
 #include "node/control/rpc/health.h"
 #include "node/os/clock.h"
 #include "node/state/conditions/board.h"
+#include "node/state/config/bootfile.h"
 #include "node/state/home/restored.h"
 #include "node/state/home/submissions.h"
 #include "store/util/date.h"
@@ -40,7 +41,18 @@ bool fc_signing_awaits_peer(const struct fc_service *service)
     return fc_gate_awaits_peer(&service->gate, fc_clock_mono_us(), fc_clock_wall_ms());
 }
 
-/* A stopped node that has only joined so far knows of no other node, except from its file. */
+/* A node that has joined, but not run, knows of other nodes only from its bootstrap file. */
+static bool has_bootstrap_peer(const struct fc_service *service)
+{
+    struct fc_bootfile file = {};
+    bool has_peer = false;
+    if (fc_bootfile_load(service->home, &file) == FC_OK)
+        for (uint32_t i = 0; i < file.node_count; i++)
+            has_peer = has_peer || !fc_key_eq(&file.nodes[i].key, &service->node_key);
+    fc_bootfile_finish(&file);
+    return has_peer;
+}
+
 static bool is_in_sync(const struct fc_service *service)
 {
     if (fc_restored_accepted(service->home))
@@ -48,7 +60,7 @@ static bool is_in_sync(const struct fc_service *service)
     if (service->gate.is_running)
         return fc_health_is_in_sync(service);
     return !fc_gate_has_other_operator(fc_replica_ledger(service->replica), &service->node_key) &&
-           !fc_home_has(service->home, "bootstrap.json") && !fc_restored_pending(service->home);
+           !has_bootstrap_peer(service) && !fc_restored_pending(service->home);
 }
 
 const char *fc_signing_state_name(enum fc_gate_state state)

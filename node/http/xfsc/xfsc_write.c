@@ -7,6 +7,7 @@
 #include "node/http/server/views.h"
 #include "node/http/v1/own_offers.h"
 #include "node/http/xfsc/xfsc.h"
+#include "store/util/append.h"
 #include "store/util/pack.h"
 #include "store/util/url.h"
 
@@ -21,6 +22,7 @@ struct writing {
     enum fc_audience_otherwise otherwise;
     char group[FC_RESTRICTED_NAME_BYTES_MAX + 1]; /* that the document goes to */
     struct fc_buf sent;                           /* packed: its key, media type and text */
+    struct fc_buf warning;                        /* for the response, with a NUL */
 };
 
 static void writing_destroy(void *kept)
@@ -28,6 +30,7 @@ static void writing_destroy(void *kept)
     struct writing *writing = kept;
     fc_buf_finish(&writing->others);
     fc_buf_finish(&writing->sent);
+    fc_buf_finish(&writing->warning);
     free(writing);
 }
 
@@ -65,7 +68,6 @@ static void reply_asset(struct fc_http_call *call, struct fc_replica *replica,
 {
     struct fc_buf hold = {0};
     struct fc_xfsc_asset asset;
-    struct fc_span comment;
     struct fc_participant participant;
     struct fc_json *json = fc_json_create();
     enum fc_err err =
@@ -86,13 +88,11 @@ static void reply_asset(struct fc_http_call *call, struct fc_replica *replica,
             fc_xfsc_participant(json, &participant, asset.content);
         } else {
             fc_json_object(json, NULL);
-            bool noted = fc_http_query(call, "changeComment", &comment);
             asset.asked = writing->what == UPDATE ? fc_http_param(call, "id") : fc_span(NULL, 0);
             if (restricted.len > 0)
                 asset.asked = entry->key; /* it cannot be found by its subject */
             fc_xfsc_asset_members(json, &asset);
-            fc_xfsc_warnings(json, asset.lack,
-                             noted ? "changeComment is not stored by this node." : NULL);
+            fc_xfsc_warnings(json, asset.lack, (const char *)writing->warning.data);
             fc_json_end(json);
         }
         set_location(call, entry->key);
@@ -135,6 +135,21 @@ static void refuse_revoked(struct fc_http_call *call)
     fc_xfsc_refuse(call, 409, "conflict_error", "Only an active asset can be revoked.");
 }
 
+/* `note` is the node's, and names the hazards that the review has found. */
+static void keep_warning(struct fc_http_call *call, struct writing *writing, struct fc_span note)
+{
+    struct fc_span comment;
+    struct fc_buf *warning = &writing->warning;
+    if (fc_http_query(call, "changeComment", &comment))
+        fc_buf_text(warning, "changeComment is not stored by this node.");
+    if (note.len > 0)
+        fc_buf_format(warning, "%sNote: %.*s.", warning->len > 0 ? " " : "", (int)note.len,
+                      (const char *)note.data);
+    fc_buf_append(warning, "", 1);
+    if (warning->failed)
+        fc_buf_finish(warning);
+}
+
 static void written(struct fc_http_call *call, enum fc_err code, struct fc_span text,
                     struct fc_span body)
 {
@@ -143,6 +158,8 @@ static void written(struct fc_http_call *call, enum fc_err code, struct fc_span 
     struct fc_buf hold = {0}, none = {0};
     struct fc_entry entry;
     bool nothing = code == FC_OK && fc_write_changed(body) == 0;
+    if (code == FC_OK)
+        keep_warning(call, writing, text);
     if (writing->what == DELETE_ID && code == FC_E_MISSING) {
         fc_buf_clear(&writing->others); /* one went meanwhile, and so none was deleted */
         writing->other_count = 0;

@@ -74,7 +74,27 @@ enum fc_err fc_work_check_drift(struct fc_harvest_work *work, struct fc_price_li
     return check_skipped(work, list);
 }
 
-/* A source cannot share its keys, so the hazard "replaces" holds all of it. */
+/* The keys stay with their owner, so the harvest skips them. That is reported as their hold. */
+static void hold_replacements(struct fc_harvest_work *work, struct fc_download *download)
+{
+    const struct fc_hazard_findings *findings = &download->catalogue.findings;
+    struct fc_change_review *review = &work->publisher.review;
+    char text[256];
+    (void)snprintf(text, sizeof text,
+                   "held, because it would replace an entry of another list or sheet. If that is "
+                   "right, run: fedcat source run %s --take-over",
+                   work->source->name);
+    for (size_t i = 0; i < findings->count; i++) {
+        const struct fc_hazard_finding finding = fc_hazard_findings_at(findings, i);
+        if (finding.hazard != FC_HAZARD_REPLACES)
+            continue;
+        fc_price_list_fail(&download->list, finding.key, text);
+        review->held++;
+    }
+    review->holds |= FC_HAZARD_REPLACES;
+}
+
+/* If a new source's keys are taken, it has the wrong ones, and none of it is published. */
 static enum fc_err guard_download(struct fc_harvest_work *work, struct fc_download *download,
                                   bool *may_replace)
 {
@@ -88,6 +108,11 @@ static enum fc_err guard_download(struct fc_harvest_work *work, struct fc_downlo
     *may_replace = *may_replace && overlap.has_own_keys;
     if (err != FC_OK || overlap.replaced == 0)
         return err;
+    if (work->old_keys.count > 0 || work->restricted.own_keys.count > 0) {
+        *may_replace = false;
+        hold_replacements(work, download);
+        return FC_OK;
+    }
     return fc_error_set(
         &work->error, FC_E_FORMAT,
         "nothing was changed, because it would replace %" PRIu64 " %s of another "

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "node/formats/sheet/sheet.h"
 #include "node/ingest/publish/publisher.h"
 #include "node/os/clock.h"
 
@@ -31,6 +32,7 @@ void fc_change_review_fill_options(struct fc_publisher *publisher, bool is_dry_r
     options->is_strict = review->is_strict;
     options->now_ms = fc_clock_wall_ms();
     options->is_harvest = review->source != nullptr;
+    options->sends_unchanged = publisher->lacks_first_head && options->input == FC_PLAN_DOCUMENTS;
     options->home = publisher->home;
     options->feed_key = publisher->feed_key;
     if (is_dry_run && publisher->reporter.wants_notes) {
@@ -101,8 +103,11 @@ static void report_warning(struct conclusion *conclusion, const struct fc_plan_f
     if ((has_been_asked_for && found->kind != FC_OP_DELETE) ||
         conclusion->warnings++ >= WARNINGS_SHOWN)
         return;
+    char row[FC_SHEET_PLACE_BYTES];
+    const bool has_row = fc_sheet_format_location(&finding->problem, row)[0] && found->place[0];
     (publisher->review.source && found->is_private ? fc_report_note : fc_report_warning)(
-        &publisher->reporter, "%s: warning: %s", finding->key, finding->problem.message);
+        &publisher->reporter, "%s%s%s: warning: %s", has_row ? found->place : finding->key,
+        has_row ? ": " : "", has_row ? row : "", finding->problem.message);
 }
 
 /* A source's report is public, so it says of a private change only where it is. */

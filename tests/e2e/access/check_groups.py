@@ -79,7 +79,7 @@ class Groups(unittest.TestCase):
         self.run_as("publish", "--for", "partners", "--public", path, status=2)
         self.assertIn("stolen reading key", self.run_as("publish", "--for", "partners", path))
         self.assertIn("1 unchanged", self.run_as("publish", "--for", "partners", path))
-        self.run_as("publish", path, status=5)
+        self.run_as("publish", path, status=3)
         self.assertFalse(self.is_public("one"))
         self.assertIn("1 changed", self.run_as("set-status", "deprecated", "urn:set:one"))
         self.assertIn("0 changed", self.run_as("set-status", "deprecated", "urn:set:one"))
@@ -133,7 +133,7 @@ class Groups(unittest.TestCase):
         self.assertIn("3 unchanged, 0 deleted, 0 failed\n", again)
         self.assertIn("0 deleted", self.run_as("import", write("open.ttl", catalogue("open"))))
         path = write("set.ttl", catalogue(names[0], names[2], f"{SECRET}3"))
-        self.assertIn("add --for GROUP", self.run_as("import", path, status=5))
+        self.assertIn("Add --for GROUP", self.run_as("import", path, status=3))
         for more in (["--dry-run"], []):
             self.assertIn("1 new, 0 changed, 2 unchanged, 1 deleted",
                           self.run_as("import", "--for", "buyers", path, *more))
@@ -147,7 +147,7 @@ class Groups(unittest.TestCase):
         self.assertFalse(self.is_public("row"))
         self.assertIn("1 unchanged", self.run_as("import", "--for", "partners", path))
         path = write("offers.csv", f"ID,Title\nurn:set:new,{SECRET}\nurn:set:row,Row\n")
-        self.assertIn("add --for GROUP", self.run_as("import", path, status=5))
+        self.assertIn("Add --for GROUP", self.run_as("import", path, status=3))
         self.assertIn("1 new", self.run_as("import", "--for", "partners", path))
 
     def test_http(self):
@@ -223,11 +223,11 @@ class Groups(unittest.TestCase):
         self.assertIn("0 new, 0 changed, 4 unchanged, 0 deleted", self.harvest("both"))
         self.assertTrue(self.is_public("moves"))
         hidden.append(shown.pop())
-        self.assertIn("1 new, 0 changed, 3 unchanged, 0 deleted", self.harvest("both"))
+        self.assertIn("0 new, 1 changed, 3 unchanged, 0 deleted", self.harvest("both"))
         self.assertFalse(self.is_public("moves"))
         self.assertEqual(get("/v1/sources/both")["source"]["restricted"], 3)
         shown.append(hidden.pop())
-        self.assertIn("1 new, 0 changed, 3 unchanged, 0 deleted", self.harvest("both"))
+        self.assertIn("0 new, 1 changed, 3 unchanged, 0 deleted", self.harvest("both"))
         self.assertTrue(self.is_public("moves"))
         hidden.pop()
         self.assertIn("1 deleted", self.harvest("both", "--max-delete", "1"))

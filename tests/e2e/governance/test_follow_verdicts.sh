@@ -5,7 +5,7 @@ cd "$SCRATCH" || exit
 
 put() { # NAME MEMBERS
     echo "{\"@id\": \"urn:$1\", \"@type\": \"http://www.w3.org/ns/dcat#Dataset\" $2}" |
-        "${PROGRAM[two]:-$FEDCAT}" publish --quiet --ndjson - --home two >/dev/null 2>&1
+        "${PROGRAM[two]:-$FEDCAT}" publish --force=unconfirmed --quiet --ndjson - --home two >/dev/null 2>&1
 }
 rules() { # PROPERTY that a dataset must have
     echo "@prefix sh: <http://www.w3.org/ns/shacl#> .

@@ -27,7 +27,7 @@ eventually 60 state_is two ok
 # prepare at one, sign at home, hand in at two; then both nodes stopped
 carry() { # NAME: of a document
     offer "$SCRATCH/$1-docs" "$1"
-    fc one prepare -p "Far Provider" "$SCRATCH/$1-docs" --out "$SCRATCH/prepared" --quiet \
+    fc one prepare -p "Far Provider" "$SCRATCH/$1-docs" --out "$SCRATCH/prepared" --quiet "${@:2}" \
         2>/dev/null
     at_home sign "$SCRATCH/prepared" --key "$home/feed.key" --out "$SCRATCH/signed" --quiet
     fc two submit "$SCRATCH/signed" --quiet
@@ -41,7 +41,7 @@ expect 0 fc one submit "$SCRATCH/signed" --json >"$SCRATCH/out"
 jq -e '.taken == "delta"' "$SCRATCH/out" >/dev/null
 stop one
 stop two
-carry second
+carry second --force=unconfirmed
 has two second >/dev/null
 start one
 start two

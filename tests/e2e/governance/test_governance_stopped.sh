@@ -28,7 +28,9 @@ fc one takedown "Operator of two" https://offers.example/t2 --local --quiet
 expect 4 fc one get https://offers.example/t2 2>/dev/null
 fc one takedown "Operator of two" https://offers.example/t2 --local --lift --quiet
 refused 2 "INCARNATION.NUMBER" fc one revoke "Operator of two" --last-valid latest
-fc one revoke "Operator of one" --freeze --reason audit "${both[@]}" --out "$SCRATCH/rv" >/dev/null
+version=$(fc one participants --json | jq -r 'select(.name == "Operator of one") | .version')
+stop two # or `one` would be started, and tell it everything
+fc one revoke "Operator of one" --last-valid "$version" --reason audit "${both[@]}" --out "$SCRATCH/rv" >/dev/null
 state_is one one frozen
 refused 5 "revoked or frozen" fc one publish "$SCRATCH/two-docs"
 fc one recover "Operator of one" --quiet >/dev/null
@@ -37,6 +39,7 @@ second_at one >/dev/null
 state_is one one frozen # carried over
 
 # the other node goes on without it, and hears of all that when it is back
+start two
 fc two get https://offers.example/t1 >/dev/null
 state_is two one frozen && fail "heard of it too early"
 start one

@@ -154,7 +154,9 @@ refused 6 "has not reached this node yet. Nothing is attested" fc two rules issu
 expect 6 fc two rules issuer list --json >out 2>/dev/null
 is '.state == "unavailable" and .issuers == []'
 refused 6 "use --fresh" fc two rules issuer add "$agency" --scheme c5
+stop one
 says 0 "replaces the whole list in force" fc two rules issuer add "$agency" --scheme c5 --fresh
+start one
 
 # A dispute revives no issuer, and admits none.
 for rival in left right; do

@@ -99,7 +99,7 @@ eventually 60 judges old no urn:bad
 # Publishing.
 fails 5 "dct:title is missing" fc two publish --strict worse.json
 expect 4 fc two get urn:worse 2>/dev/null
-expect 3 fc two publish --strict good.json worse.json >/dev/null 2>&1
+expect 5 fc two publish --strict good.json worse.json >/dev/null 2>&1
 echo '<urn:imported> a <http://www.w3.org/ns/dcat#Dataset>.' >catalogue.ttl
 fails 5 "dct:title is missing" fc two import --strict catalogue.ttl
 expect 4 fc two get urn:imported 2>/dev/null

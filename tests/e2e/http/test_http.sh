@@ -157,7 +157,9 @@ for condition in 'If-Match: "x"' "If-Match: W/$etag" 'If-None-Match: *' "If-None
 done
 status 200 "${auth[@]}" -H "If-Match: \"x\", $etag" --data-binary "@$SCRATCH/doc" "$entries"
 said '"changed":true'
-status 412 "${auth[@]}" -H "If-Match: $etag" --data-binary "@$SCRATCH/doc" "$entries"
+status 200 "${auth[@]}" -H "If-Match: $etag" --data-binary "@$SCRATCH/doc" "$entries"
+said '"changed":false' # a retry
+status 412 "${auth[@]}" -H "If-Match: $etag" -d '{"id":"https://api.example/1","type":"z"}' "$entries"
 status 200 "${auth[@]}" -H "If-Match: *" --data-binary "@$SCRATCH/doc" "$entries"
 echo '{"id":"https://api.example/2","type":"y"}' >"$SCRATCH/second"
 echo '{"id":"https://api.example/3","type":"y"}' >"$SCRATCH/third"

@@ -82,7 +82,7 @@ fc solo export --format csv --out back.csv >out 2>&1 || fail "$(cat out)"
 fc solo import back.csv --base https://m.example/ >out 2>&1 || fail "$(cat out)"
 grep -q '15 unchanged' out || fail "$(cat out)"
 printf 'ID;Name;Type;vCPU;RAM (geplant);Availability\nvague;Vague;service;bis 8;64;99,9 %%\n' >vague.csv
-fc solo import vague.csv --base https://m.example/ >out 2>&1 || fail "$(cat out)"
+fc solo import --force=unread vague.csv --base https://m.example/ >out 2>&1 || fail "$(cat out)"
 [ "$(grep -c 'is not understood as' out)" -ge 2 ] || fail "$(cat out)"
 is '{"availability":99.9}' describe solo https://m.example/vague .attributes
 

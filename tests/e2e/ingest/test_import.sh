@@ -72,14 +72,15 @@ for mode in running stopped; do
     grep -v 'rdf:about="'"$site"'/api"' "$data/ckan.rdf" | sed '/<dcat:service>/,/<\/dcat:service>/d' >"$d/three.rdf"
     counts 0 1 2 1 "$d/three.rdf"
     echo '<https://x.example/> a <https://x.example/Thing> .' >"$d/empty.ttl"
-    refused 5 "3 of 3 entries are no longer in the catalogue; nothing was changed" fc solo import "$d/empty.ttl" --quiet
-    refused 5 "3 of 3 entries" fc solo import --max-delete 2 "$d/empty.ttl" --quiet
-    refused 5 "3 of 3 entries" fc solo import --max-delete 99% "$d/empty.ttl" --quiet
+    refused 2 "contains no dcat:Dataset" fc solo import "$d/empty.ttl" --max-delete 100% --quiet
+    for limit in --quiet --max-delete={2,99%}; do
+        refused 3 "lacks 3 of its 3 earlier entries" fc solo import "$limit" --prefix h "$d/empty.ttl" --quiet
+    done
     refused 2 "mostly describes <https://x.example/Thing>" fc solo import --keep "$d/empty.ttl"
     refused 2 "contains no dcat:Dataset" fc solo import --prefix https://elsewhere.example/ "$d/empty.ttl"
     grep -q '0 deleted' "$SCRATCH/out"
     counts 0 0 0 3 --max-delete 3 --dry-run "$d/empty.ttl"
-    counts 0 0 0 3 --max-delete 100% "$d/empty.ttl"
+    counts 0 0 0 3 --max-delete 100% --prefix h "$d/empty.ttl"
     [ "$(fc solo get https://offers.example/own)" = "$(cat "$d/own.json")" ] || fail "own entry is gone"
 
     # two catalogues in one feed

@@ -15,12 +15,11 @@ turtle() { printf '%s\n' "$prefixes" "$@"; }
 named() { turtle "<https://town.example/$1> a dcat:Dataset ; dct:title '$1' ."; }
 zip_up() { python3 -m zipfile -c "$@"; }
 key_of() { fc solo search --json "$1" | jq -r '.hits[0].key'; }
-clear_feed() { fc solo import --max-delete 100% --quiet nothing.ttl >/dev/null; }
+clear_feed() { fc solo list --json | jq -r .key | xargs -r "$FEDCAT" delete --home "$SCRATCH/solo" >/dev/null; }
 
 found solo
 mkdir "$SCRATCH/files"
 cd "$SCRATCH/files" || exit
-turtle >nothing.ttl
 
 # compressed files
 mkdir -p all/__MACOSX

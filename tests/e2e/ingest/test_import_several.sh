@@ -17,7 +17,7 @@ deletes() { # KEYS ARGUMENT...
     [ "$(jq -r '.deleted_keys | sort | join(" ")' out)" = "$1" ] || fail "import ${*:2}: $(cat out)"
 }
 entries() { fc solo export --quiet | jq -r .key | sort; }
-clear_feed() { fc solo import --max-delete 100% --quiet nothing.ttl >/dev/null; }
+clear_feed() { fc solo list --json | jq -r .key | xargs -r "$FEDCAT" delete --home "$SCRATCH/solo" >/dev/null; }
 coexist() { # [OPTION...]: a.ttl and b.ttl
     fc solo import "$@" a.ttl >/dev/null 2>&1
     fc solo import "$@" b.ttl >/dev/null 2>&1
@@ -38,7 +38,6 @@ grows_and_shrinks() { # FIRST SECOND: the second entry comes by itself, and goes
 found solo
 mkdir "$SCRATCH/files"
 cd "$SCRATCH/files" || exit
-catalogue nothing.ttl
 a=https://a.example b=https://b.example
 
 # different hosts
@@ -55,9 +54,8 @@ grep -q '^kept 5 more' err
 deletes $a/d/3 a.ttl
 jq -e '.deleted == 1 and .gone == 26 and (.kept_keys | length) == 25' out >/dev/null
 catalogue new.ttl $a/d/9
-refused 5 '2 of 2 entries are no longer' fc solo import new.ttl
-refused 5 'also deletes 25 entries of other catalogues' fc solo import new.ttl
-fc solo import --max-delete 25 --quiet a.ttl | grep '25 deleted' >/dev/null
+refused 3 'lacks 2 of its 2 earlier entries' fc solo import --quiet new.ttl
+fc solo import --max-delete 25 --quiet a.ttl | grep ' 0 deleted' >/dev/null
 clear_feed
 
 # one host, shared hosts, and a dataset in common
@@ -153,4 +151,4 @@ deletes urn:uuid:1 --for partners a.ttl
 catalogue a.ttl '[] dct:description "first"'
 deletes '' --for partners a.ttl
 catalogue a.ttl '[] dct:description "second"'
-refused 5 'is a restricted offer' fc solo import a.ttl
+refused 3 'is a restricted offer' fc solo import a.ttl

@@ -30,13 +30,13 @@ sed 's/Bänke/Sitze/; /Buses/d' all.csv >edited.csv
 says 'Sitze (Title (de))' import --dry-run edited.csv
 status=0
 fc solo import --max-delete 0 edited.csv >out 2>err || status=$?
-[ $status = 5 ] || fail "too many deletions: status $status: $(cat out err)"
-grep -q 'no longer in the sheet; nothing was changed' err || fail "$(cat err)"
+[ $status = 3 ] || fail "too many deletions: status $status: $(cat out err)"
+grep -q 'nothing was changed, because the input lacks 1 of' err || fail "$(cat err)"
 says '1 changed, 2 unchanged, 1 deleted' import --max-delete 1 edited.csv
 says 'green.*Sitze\|Sitze.*green' export
 printf '%s\n' ID,Title '1,Bus stops' '3,Mapping by hand' >second.csv
-says '2 changed' import second.csv
-grep -q 'row 2, column B (Title): warning: "Bus stops" replaces the existing offer "Trees"' err ||
+says '2 changed' import --force=replaces second.csv
+grep -q 'row 2: warning: "Bus stops" would replace the offer "Trees"' err ||
     fail "$(cat err)"
 grep Mapping err && fail "a longer title was taken for another offer"
 

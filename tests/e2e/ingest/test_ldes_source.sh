@@ -42,7 +42,7 @@ fc there erase >/dev/null
 
 # what changes and goes there does so here
 write 117 Table | sed 's/Table 7"/Another"/' >"$all/fewer.ttl"
-"$FEDCAT" import "$all/fewer.ttl" --home "$all/here" >/dev/null
+"$FEDCAT" import --force=replaces "$all/fewer.ttl" --home "$all/here" >/dev/null
 eventually 60 told 3 '\sa <[^>]*activitystreams#Delete>'
 eventually 60 told 1 '\sa <[^>]*activitystreams#Update>'
 told 120 || fail "the stream has other activities"

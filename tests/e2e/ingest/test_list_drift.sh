@@ -29,7 +29,7 @@ JQ
 jq -n '{items: ([{id: "paris", site: "Paris (FR)", until: "2999-01-01"}, {id: "oslo", site: "NO"},
     {id: "ohio", site: ["FR", "US"]}, {id: "moon", site: "site moon1"}, (range(6) | {id: "s\(.)", site: "DE"})]
     | map(.kind = "machine") + [range(30) | {kind: "option"}])}' >original.json
-harvest() { jq "$1" original.json >site/list.json && quietly source run nimbus; }
+harvest() { jq "$1" original.json >site/list.json && quietly source run nimbus --force=loses; }
 never() { ! grep -q -- "$1" out || fail "line ${BASH_LINENO[0]}: \"$1\" in: $(cat out)"; }
 
 cp original.json site/list.json

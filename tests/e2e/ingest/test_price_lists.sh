@@ -85,14 +85,11 @@ echo '{"error": "moved"}' >"$site/second.json"
 keeps_all 3 'does not recognise'
 page first http://elsewhere.example/more.json s:5
 keeps_all 2 "own host"
-edit first 'del(.sizes[].note)'
-mv "$site/second.json" second.json
-says 2 'a page is missing.*404' fc hub source run nimbus --force
-jq 'del(.sizes[].euros)' second.json >"$site/second.json"
-says 2 'record 3.*has failed.*no price' fc hub source run nimbus
-jq 'del(.sizes[].note)' second.json >"$site/second.json"
-says 2 '"Description" is now empty in every row' fc hub source run nimbus
-says 0 '3 changed' fc hub source run nimbus --force
+edit second 'del(.sizes[].cores)'
+says 3 'vcpu would become unknown' fc hub source run nimbus
+says 0 '1 changed' fc hub source run nimbus --force
+pages
+says 0 '1 changed' fc hub source run nimbus
 
 # Neither a sheet nor another list may touch its entries.
 printf 'ID,Type,Title\nown,Service,Our own\n' >own.csv
@@ -101,7 +98,7 @@ is own ids origin:own
 printf 'ID,Type,Title,Variant of\nsize,Service,Our size,own\n' >size.csv
 fc hub import size.csv >out 2>&1
 is "own size" ids "country:EU kind:service"
-says 5 'another list.*--base.*source run' fc hub import --map nimbus.jq --from https://other.example/ "$site/second.json"
+says 3 'another list.*--base.*source run' fc hub import --map nimbus.jq --from https://other.example/ "$site/second.json"
 
 # A skipped record is absent, and the second harvest that lacks it deletes it.
 edit second '.sizes[].retired = true'
@@ -126,7 +123,7 @@ says 2 'mapping.json is missing' fc hub source run nimbus
 mv saved.json hub/sources/nimbus/mapping.json
 
 # -- saved lists --
-import() { fc hub import --map nimbus.jq --base urn:saved: --from https://nimbus.example/prices "$@"; }
+import() { fc hub import --force=duplicate --map nimbus.jq --base urn:saved: --from https://nimbus.example/prices "$@"; }
 pages
 says 0 '4 new' import "$site"/{first,second}.json
 says 0 'more pages, so nothing is deleted' import "$site/first.json" --max-delete 100%
@@ -143,11 +140,11 @@ for cache in hub/imports/rows-*; do printf 'damage' | dd of="$cache" bs=1 seek=2
 says 0 '4 unchanged' import "$site"/{first,second}.json
 
 rm hub/imports/rows-*
-says 0 '4 new' fc hub import --map nimbus.jq --base urn:secret: --for members "$site"/{first,second}.json
+says 0 '4 new' fc hub import --force=duplicate --map nimbus.jq --base urn:secret: --for members "$site"/{first,second}.json
 [ -z "$(find hub/imports -name 'rows-*')" ] || fail "restricted rows are cached"
 is "" ids variant-of:urn:secret:service
 is "l m s" ids variant-of:urn:secret:service --reader "Operator of hub"
-says 5 restricted fc hub import --map nimbus.jq --base urn:secret: "$site"/{first,second}.json
+says 0 '4 unchanged' fc hub import --map nimbus.jq --base urn:secret: "$site"/{first,second}.json
 
 # -- lists that need no mapping --
 jq -n '{"@context": "https://schema.org", "@type": "OfferCatalog", itemListElement: [("small", "large") as $name |

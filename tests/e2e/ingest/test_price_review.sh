@@ -33,7 +33,7 @@ unit|10 EUR/month|10 EUR/hour|rises tenfold or more: from EUR 10.00 to EUR 7300.
 currency|10 EUR/month|10 USD/month|changes its currency: from EUR 10.00 to USD 10.00
 tax|29.9 EUR/month excl. VAT|32.9 EUR/month|loses its tax statement: from EUR 29.90 excl. VAT to EUR 32.90
 term|9 EUR/month (minimum term 12 months)|9 EUR/month|loses its minimum term: from EUR 9.00 (minimum term 12 months) to EUR 9.00
-lost|10 EUR/month|on request|warning: the monthly cost is lost: from EUR 10.00 to none
+lost|10 EUR/month|on request|the monthly cost is lost: from EUR 10.00 to none
 ninth|90 EUR/month|10 EUR/month|
 usual|10 EUR/month|11 EUR/month|
 END
@@ -56,24 +56,23 @@ def row: {ID: .id, Title: .id, Price: .price};
 JQ
 
 check_import() { # ARGUMENT...
-    local import=(fc hub import --decimal point "$@")
+    local import=(fc hub import --decimal point --force=duplicate "$@")
     write 2 gone
     says 0 ' 0 failed' "${import[@]}"
     write 3
     for _ in 1 2; do
-        says 0 'dry run: 0 new, 10 changed' "${import[@]}" --dry-run
+        says 3 'dry run: 0 new, 2 changed, .* 8 failed' "${import[@]}" --dry-run
         said_all
         said 'usual: the monthly cost changes: from EUR 10.00 to EUR 11.00'
         said 'tax: would drop the tax statement of the plan 29.9 EUR/month'
         said 'term: would drop the minimum term of the plan 9 EUR/month'
-        says 3 '3 changed, .* 7 failed' "${import[@]}" --dry-run --strict
     done
-    says 3 '3 changed, .* 0 deleted, 7 failed' "${import[@]}" --strict --max-delete 1
+    says 3 '0 changed, .* 0 deleted, 8 failed' "${import[@]}" --strict --max-delete 1
+    says 3 '2 changed, .* 1 deleted, 8 failed' "${import[@]}" --max-delete 1
     said_all
-    said 'import it without --strict'
-    says 3 '0 changed, .* 0 deleted, 7 failed' "${import[@]}" --strict --max-delete 1
-    says 0 '7 changed, .* 1 deleted, 0 failed' "${import[@]}" --max-delete 1
-    [ "$(grep -c 'warning: the monthly cost' out)" = 7 ] || fail "not 7 warnings: $(cat out)"
+    says 3 '0 changed, .* 8 failed' "${import[@]}"
+    says 0 '8 changed, .* 0 failed' "${import[@]}" --force=price,loses
+    [ "$(grep -c 'warning: the monthly cost' out)" = 8 ] || fail "not 8 warnings: $(cat out)"
 }
 check_import --base urn:sheet: sheet.csv
 check_import --base urn:list: --map nimbus.jq site/list.json
@@ -88,14 +87,12 @@ check_import --base urn:sheet: --as alpha.example sheet.csv
 printf 'ID,Type,Title,Price,Other plans\na,Service,A,10 EUR/month,Pro: 20 EUR/month\nb,Service,B,10 EUR/month,\n' >two.csv
 says 0 '2 new' fc hub import --base urn:ask: two.csv
 sed -i 's/Pro: 20 EUR.month//; s/10 EUR/1 EUR/' two.csv
-says 0 'a: would drop the plan "Pro" 20 EUR/month' fc hub import --base urn:ask: --dry-run two.csv
+says 3 'a: would drop the plan "Pro" 20 EUR/month' fc hub import --base urn:ask: --dry-run two.csv
 at_terminal=("$FEDCAT" import --home "$SCRATCH/hub" --base urn:ask: two.csv)
-expect 3 answering none "${at_terminal[@]}" >out
+expect 3 answering no "${at_terminal[@]}" >out
 said '0 changed, .* 2 failed'
-expect 3 answering $'yes\nno' "${at_terminal[@]}" >out
-said '1 changed, .* 1 failed'
-answering all "${at_terminal[@]}" >out
-said '1 changed, 1 unchanged'
+answering yes "${at_terminal[@]}" >out
+said '2 changed'
 
 # -- an upload --
 participant=$(fc hub import --json --dry-run --base urn:ask: two.csv | jq -r .participant)
@@ -107,42 +104,42 @@ upload() { # QUERY
     post "?decimal=point$1&plan=$(jq -r .plan out)" >result || fail "$(cat result)"
 }
 write 2
-upload ''
+upload '&force=duplicate'
 write 3
-for changed in 3 0; do
+for changed in 2 0; do
     upload ''
-    jq -e --argjson changed $changed '.changed == $changed and .failed == 7 and
+    jq -e --argjson changed $changed '.changed == $changed and .failed == 8 and
         any(.problems[]; .code == "suspicious_price" and .published == "EUR 10.00" and
             .value == "USD 10.00" and (.warning | not))' out >/dev/null || fail "$(cat out)"
 done
 upload '&force=true'
-jq -e '.changed == 7 and .failed == 0' out >/dev/null || fail "$(cat out)"
+jq -e '.changed == 7 and .failed == 1' out >/dev/null || fail "$(cat out)"
 
 # -- a source --
 stop hub # so that nothing is harvested on a schedule
 write 2 gone
 fc hub source add "$url/list.json" --any-address --name nimbus --map nimbus.jq >/dev/null
-says 0 '12 new' fc hub source run nimbus
+says 0 '12 new' fc hub source run nimbus --force=duplicate,exposes
 write 3
-for _ in 1 2; do says 3 '3 changed, .* 7 failed' fc hub source run nimbus --dry-run; done
+for _ in 1 2; do says 3 '2 changed, .* 8 failed' fc hub source run nimbus --dry-run; done
 said_all
-for changed in 3 0 0; do
-    says 3 "$changed changed, .* 0 deleted, 7 failed" fc hub source run nimbus
+for changed in 2 0 0; do
+    says 3 "$changed changed, .* 8 failed" fc hub source run nimbus
     said 'from EUR 14.60 to EUR 0.15. If that is right, run: fedcat source run nimbus --force'
 done
-says 0 'it held 7 of its offers' fc hub source list
-says 0 '7 changed, .* 0 failed' fc hub source run nimbus --force
+says 0 'it held 8 of its offers' fc hub source list
+says 0 '8 changed, .* 0 failed' fc hub source run nimbus --force
 
 # -- a source of restricted offers, whose costs are shown but never stored --
 write 2 gone
 sed 's/Nimbus/Cirrus/g' nimbus.jq >cirrus.jq
 cp site/list.json site/private.json
 fc hub source add "$url/private.json" --any-address --name cirrus --map cirrus.jq --for members >/dev/null
-says 0 '12 new' fc hub source run cirrus
+says 0 '12 new' fc hub source run cirrus --force=duplicate
 write 3
 cp site/list.json site/private.json
-for changed in 3 0 0; do
-    says 3 "$changed changed, .* 0 deleted, 7 failed" fc hub source run cirrus
+for changed in 2 0 0; do
+    says 3 "$changed changed, .* 8 failed" fc hub source run cirrus
     said 'becomes zero: from EUR 10.00 to 0'
 done
 if grep -rq 'EUR 10.00' hub/sources/cirrus; then fail "a restricted cost was stored"; fi

@@ -23,7 +23,7 @@ reads() {
     offer "$@" | imports '1 unchanged' --strict
 }
 doubts() {
-    offer "$@" | imports '1 new'
+    offer "$@" | imports '1 new' --force=unread
     mv err first
     offer "$@" | imports '1 unchanged'
     mv first err

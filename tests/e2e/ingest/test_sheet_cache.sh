@@ -9,7 +9,7 @@ imports() { # WORDS OPTION...
     fc hub import offers.csv --base urn:x: "${@:2}" >out 2>&1 || true
     grep -q -- "$1" out || fail "line ${BASH_LINENO[0]}: $(cat out)"
 }
-cached_rows() { echo $((($(cat hub/imports/* | wc -c) - 32) / 48)); }
+cached_rows() { echo $((($(find hub/imports -type f ! -name 'sheets-*' -exec cat {} + | wc -c) - 32) / 48)); }
 
 printf 'ID;Type;Title;Price (EUR/month);Data stored in\na;Service;A;1.250;FR\nb;Service;B;7;DE\n' >offers.csv
 imports '2 new' --decimal point

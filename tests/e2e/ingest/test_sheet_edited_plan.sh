@@ -6,7 +6,7 @@ cd "$SCRATCH" || exit
 found solo
 
 imports() { # SUMMARY FILE OPTION...
-    fc solo import "${@:2}" >out 2>err || fail "$(cat out err)"
+    fc solo import "$ANY_EDIT" "${@:2}" >out 2>err || fail "$(cat out err)"
     grep -q -- "$1" out || fail "$(cat out err), not $1"
 }
 publish_plans() { # PRICE OTHER_PLANS

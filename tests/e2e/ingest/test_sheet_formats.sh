@@ -27,7 +27,7 @@ imports '3 unchanged' --strict
 printf '%s\n' 'ID|RAM' 'urn:x:c|4 as 0" TB"' | workbook
 imports '1 changed' --dry-run
 printf '%s\n' 'ID|Price' 'urn:x:c|7 as [$$-1009]0"/year"' | workbook
-imports '1 changed' --dry-run
+imports '1 changed' --dry-run --force=price
 
 # Two prefixes make two IDs, and a size in an unknown unit is not a number of bytes.
 workbook <<'END'

@@ -5,7 +5,7 @@ here=$(cd "$(dirname "$0")/.." && pwd)
 cd "$SCRATCH" || exit
 found solo
 
-import_file() { fc solo import "$1" >out 2>err || fail "$(cat out err)"; }
+import_file() { fc solo import "$ANY_EDIT" "$1" >out 2>err || fail "$(cat out err)"; }
 imports() { # HEADINGS CELLS: the second import must find nothing to do
     printf 'ID|Type|Title|%s\nurn:x:vm|Service|VM|%s\n' "$1" "$2" | tr '|' '\t' >sheet.tsv
     import_file sheet.tsv

@@ -6,6 +6,7 @@ imports() { # SUMMARY OPTION... < SHEET
     fc solo import "${@:2}" - >out 2>err || fail "status $?: $(cat out err)"
     grep -q -- "$1" out || fail "$(cat out err), not $1"
 }
+holds() { expect 3 fc solo import "$@" - >out 2>err; } # OPTION... < SHEET
 says() { grep -q -- "$1" err || fail "no \"$1\" in: $(cat err)"; }
 omits() { ! grep -q -- "$1" err || fail "\"$1\" in: $(cat err)"; }
 hits() { fc solo search --json --limit 100 "$1" | jq -r "[.hits[] | select(.partial | not) | $2] | sort | join(\",\")"; }
@@ -47,10 +48,10 @@ expect 2 fc solo import --column Netto own.csv
 
 # A price without a unit, and its remedy.
 for price in '12 €' 12 '12 € (minimum term 1 year)'; do
-    rows 'ID,Title,vCPU,Price' "f,Firefly,106,$price" | imports '0 failed' --dry-run
-    says 'row 2, column D (Price): warning: the price has no unit'
+    rows 'ID,Title,vCPU,Price' "f,Firefly,106,$price" | holds --dry-run
+    says 'row 2, column D (Price): held, because the price has no unit'
 done
-rows 'ID,Title,vCPU,Price' 'f,Firefly,106,12' | imports '1 new'
+rows 'ID,Title,vCPU,Price' 'f,Firefly,106,12' | imports '1 new' --force=unread
 fc solo export --out all.csv
 imports ' 0 changed' --strict <all.csv
 rows 'ID,Title,vCPU,Price' 'f,Firefly,106,12' | imports '1 changed' --strict --column 'Price=Price (EUR/month)'
@@ -67,7 +68,7 @@ for price in '9 EUR/month (minimum term 12 months) excl. VAT' 'net, 9 EUR/month,
 done
 for price in '9 EUR/month, 5 EUR/month' '9 EUR/month (minimum term 12 months) or more' '9 EUR/month net, gross' \
     '9 monthly minimum term 12 months'; do
-    rows 'ID,Price' "f,\"$price\"" | imports '1 changed' --dry-run
+    rows 'ID,Price' "f,\"$price\"" | holds --dry-run
     says 'kept as text'
 done
 
@@ -78,15 +79,15 @@ sizes() { # HEADING CELL [SITE]
 }
 for heading in Location Region Site Datacenter Standort Country Place Land; do
     for cell in US 'Ashburn (United States)' 'FR, US' us-east-1 London; do
-        sizes $heading "$cell" | imports '0 failed'
+        sizes $heading "$cell" | imports '0 failed' --force=loses
         finds 'vcpu:107 hosting-only:EU' Home
     done
-    sizes $heading US FR | imports '0 failed'
+    sizes $heading US FR | imports '0 failed' --force=loses
     says "row 4, column H ($heading): warning: .*Data stored in"
     finds 'vcpu:107 hosting-only:EU' Home
 done
 for cell in EU Europe it-fr2 '?' 'FR; Ashburn'; do
-    sizes Location "$cell" | imports '0 failed'
+    sizes Location "$cell" | imports '0 failed' --force=loses
     finds 'vcpu:107 hosting-only:EU' Home
 done
 sizes Location Helsinki | imports '0 failed' --strict
@@ -100,7 +101,7 @@ imports ' 0 changed' --strict <all.csv
 rows 'ID,Variant of,vCPU,Country' 'away,compute,107,FR' >size.csv
 imports '0 failed' --strict <size.csv
 rows 'ID,Data stored in,Registered office,Headquarters' 'compute,DE,DE,DE' | imports '1 changed'
-imports '1 changed' <size.csv
+imports '1 changed' --force=loses <size.csv
 finds 'vcpu:107 hosting-only:DE' Home
 
 # Without IDs, each site has its offer, which keeps its key.
@@ -126,13 +127,12 @@ rows "$head" 's,S,vm,1,' 'm,M,vm,2,' 'l,L,vm,4,' >sizes.csv
 imports '3 unchanged' "${own[@]}" <sizes.csv
 says 'kept 1 entry'
 omits max-delete
-imports '1 deleted' "${own[@]}" --max-delete 1 --dry-run <sizes.csv
-says "without the service ${base}vm, its remaining sizes (3) lose its law and sites"
-fc solo delete "${base}vm" "${base}s" >out 2>err
-says 'remaining sizes (2)'
-rows "$head" 'vm,VM,,,FR' | imports '1 new' "${own[@]}"
-fc solo delete "${base}vm" "${base}m" "${base}l" >out 2>err
-omits 'remaining sizes'
+holds "${own[@]}" --max-delete 1 --dry-run <sizes.csv
+says '3 sizes would be left without this service'
+expect 3 fc solo delete "${base}vm" "${base}s" >out 2>err
+says '2 sizes would be left'
+fc solo delete "${base}vm" "${base}s" "${base}m" "${base}l" >out 2>err
+omits 'would be left'
 
 # A restricted size counts too, but is not named.
 fc solo reading-key new >out
@@ -140,13 +140,13 @@ fc solo reading-key export reading.key >out
 fc solo group new partners >out
 rows "$head" 'vm,VM,,,FR' 's,S,vm,1,' | imports '2 new' "${own[@]}"
 rows "$head" 's,S,vm,1,' | imports '1 changed' "${own[@]}" --for partners
-fc solo delete "${base}vm" >out 2>err
-says 'remaining sizes (1)'
+expect 3 fc solo delete "${base}vm" >out 2>err
+says '1 size would be left'
 
 # A hosted participant's sizes are in its own feed.
 rows name,country,url Guest,FR,https://guest.example >hosted.csv
 fc solo host hosted.csv --out hosted.fcr >out
 fc solo admit hosted.fcr --key ./alice.key --key ./bruno.key --submit --out decision.fcr >out
 rows "$head" 'vm,VM,,,FR' 'm,M,vm,2,' 'l,L,vm,4,' | imports '3 new' "${own[@]}" --as Guest
-fc solo delete "${base}vm" --as Guest >out 2>err
-says 'remaining sizes (2)'
+expect 3 fc solo delete "${base}vm" --as Guest >out 2>err
+says '2 sizes would be left'

@@ -3,7 +3,7 @@
 . "$(dirname "$0")/../lib.sh"
 
 imports() { # SUMMARY OPTION... < SHEET
-    fc solo import --format csv "${@:2}" - >out 2>err || fail "$(cat out err)"
+    fc solo import --format csv "$ANY_EDIT" "${@:2}" - >out 2>err || fail "$(cat out err)"
     grep -q -- "$1" out || fail "$(cat out err), not $1"
 }
 sheet() { printf '%s\n' 'ID;Title;Description;Download URL' "$@"; }
@@ -24,8 +24,7 @@ grep -q '^deleted .*:3-4' out || fail "$(cat out)"
 
 sheet "1;Lamps;x;$url/8" "04-Mar;Parks;x;$url/7" "9.87654E+15;Bins;x;" >others.csv
 imports '3 new' --dry-run <others.csv
-warns 'row 2, column A (ID): warning: "1" is a new offer.*"001"'
-warns '"04-Mar" is a new offer.*"3-4" has the same title and download URL'
+warns 'row 3: warning: "Parks" is published already, as .*:3-4'
 warns 'may have rounded the ID "9.87654E+15"'
 expect 2 fc solo import --strict others.csv >out 2>err
 
@@ -38,7 +37,7 @@ grep -q '^changed .*:2 ' out || fail "$(cat out)"
 fc solo reading-key new >out 2>err
 sheet "007;Secret;x;$url/9" | imports '1 new' --for members
 sheet "7;Secret;x;$url/9" >secret.csv
-expect 5 fc solo import secret.csv >out 2>err
+expect 3 fc solo import secret.csv >out 2>err
 
 priced() { printf '%s\n' 'ID;Title;Description;Version;Price' "urn:a;Maps;x;$1;$2"; }
 priced 1.10 1500.25 | imports '1 new' --strict

@@ -13,7 +13,7 @@ imports() { # STATUS SUMMARY ARGUMENT...
 warns() { grep -q -- "$1" err || fail "no \"$1\" in: $(cat err)"; }
 colleague() { # ROW...
     printf '%s\n' 'ID,Title,Description,Download URL,Format' "$@" >colleague.csv
-    imports 0 '0 failed' "${as[@]}" colleague.csv
+    imports 0 '0 failed' "${as[@]}" --force=replaces colleague.csv
 }
 # columns HEADING... < CSV: only these columns, with the rows in reverse order
 columns() {

@@ -5,7 +5,7 @@
 . "$(dirname "$0")/../upgrading.sh"
 
 imports() { # SUMMARY FILE [OPTION...]
-    fc solo import "${@:2}" >out 2>err || fail "$2: $(cat out err)"
+    fc solo import "$ANY_EDIT" "${@:2}" >out 2>err || fail "$2: $(cat out err)"
     grep -q -- "$1" out || fail "$2: $(cat out err), not $1"
 }
 
@@ -102,5 +102,5 @@ edits_unnamed_plan dataset Dataset 9
 
 # "Status" is no heading for a service's status, for it may ask for secrecy.
 sed 's/withdrawn/internal/' services.csv >secret.csv
-expect 2 fc solo import secret.csv >out 2>err
+expect 3 fc solo import secret.csv >out 2>err
 grep -q 'not public' err || fail "$(cat err)"

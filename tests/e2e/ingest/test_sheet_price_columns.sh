@@ -64,7 +64,7 @@ urn:y:a;Service;A;0,02;EUR;hour;zzgl. MwSt.;8,50
 urn:y:b;Service;B;5;EUR;month;19 %;
 urn:y:c;Service;C;5 incl. VAT;EUR;month;excl. VAT;
 END
-expect 3 fc solo import own.csv >out 2>err
+expect 3 fc solo import --force=unread own.csv >out 2>err
 grep -q 'row 3, column G (Tax): warning: "19 %" is not imported' err || fail "$(cat err)"
 grep -q 'row 4, column G (Tax): the price or its heading says the opposite' err || fail "$(cat err)"
 [ "$(fc solo search --json 'monthly:8.5EUR..8.5EUR' | jq -c '[.hits[] | .key, .monthly.tax]')" = \

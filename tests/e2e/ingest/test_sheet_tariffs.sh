@@ -58,7 +58,7 @@ urn:x:three,Service,t,12 1,0.02,12,9,EUR
 urn:x:equal,Service,t,12 1,-,12,12,EUR
 urn:x:reserved,Service,t,9 12,,,9,EUR
 END
-reads columns.csv --strict
+reads columns.csv --strict --force=duplicate
 shows equal 'minimum term 12 months'
 
 cat >unclear.csv <<'END'

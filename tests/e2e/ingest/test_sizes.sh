@@ -67,7 +67,7 @@ put shop "$(size offshore 6 "$(site US)")" --for members
 becomes offshore sized "vcpu:6 jurisdiction:US" "${reader[@]}"
 is "" sized "vcpu:6 jurisdiction-only:EU" "${reader[@]}"
 put shop "shop.offer('hidden', more={'schema:provider': {'schema:name': 'Zebramann'}})" --for members
-put shop "$(size open 4 "" hidden)"
+put shop "$(size open 4 "" hidden)" --public
 put shop "$(size closed 4 "" hidden)" --for members
 becomes closed sized "vcpu:4 hosting-only:EU" "${reader[@]}"
 is open sized vcpu:4

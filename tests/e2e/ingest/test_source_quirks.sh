@@ -44,7 +44,7 @@ for key in {dkan,south.example}:{budget,trees}; do fc solo delete "urn:fedcat:da
 # A restricted entry does not become public under a new key.
 fc solo reading-key new >out 2>&1
 fc solo import North.json --for members >out 2>&1
-expect 5 fc solo import North.json --base https://north.example/data.json >out 2>&1
+expect 3 fc solo import North.json --base https://north.example/data.json >out 2>&1
 keys_are "$dkan"
 for key in dkan:{budget,trees}; do fc solo delete "urn:fedcat:data-json:$key" >out; done
 

@@ -60,7 +60,7 @@ finds "gpu:l4 OR gpu:l40 OR gpu:rtx6000 OR gpu:409" ""
 finds "gpu:a6000 gpus:>=1" "c d"
 finds "gpus:0.01..0.1" "f"
 
-import_offers <<'CSV'
+import_offers --force=unread <<'CSV'
 ID,Type,Title,Included traffic (GB),Betriebssystem,Disk type,CPU maker
 p,Service,P,20 TB/month,Debian 13,NVMe SSD,AMD EPYC 9654
 q,Service,Q,500,Windows Server 2025,HDD,Intel

@@ -29,11 +29,11 @@ fc one restore --force "$SCRATCH/backup" 2>/dev/null
 # behind its counter and without peers it does not sign another version 2
 stop two
 offer "$SCRATCH/other" e1
-fc one publish "$SCRATCH/other" >"$SCRATCH/out" 2>&1 && status=0 || status=$?
+fc one publish --force=unconfirmed "$SCRATCH/other" >"$SCRATCH/out" 2>&1 && status=0 || status=$?
 [ $status = 5 ] || fail "a restored node signed: $(cat "$SCRATCH/out")"
 # An import does not even begin, because the feed could catch up before it signs.
 echo '<https://offers.example/d> a <http://www.w3.org/ns/dcat#Dataset> .' >"$SCRATCH/d.ttl"
-refused 5 "nothing was imported" fc one import "$SCRATCH/d.ttl"
+refused 5 "nothing was imported" fc one import --force=unconfirmed "$SCRATCH/d.ttl"
 
 # caught up, it goes on where it was
 start two

@@ -19,6 +19,7 @@ cut_off() {
     ! grep -w closed "$SCRATCH/runs" || fail "$* says \"closed\""
     [[ $(grep '^6' "$SCRATCH/runs" | tail -n 1) = *"$outcome"* ]] || fail "$*: $(cat "$SCRATCH/runs")"
 }
+offer "$SCRATCH/in" another
 cut_off "$changed" publish "$SCRATCH/in"
 cut_off "$changed" import "$SCRATCH/set.ttl"
 cut_off "$changed" set-status deprecated https://offers.example/one

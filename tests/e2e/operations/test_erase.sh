@@ -129,7 +129,7 @@ fc one erase >/dev/null
 cp -a "$SCRATCH/one" "$SCRATCH/copy"
 fc copy restore "$SCRATCH/old" --force >/dev/null 2>&1
 rm -f "$SCRATCH/copy/restored"
-expect 5 fc copy publish "$SCRATCH/docs/after.json" >/dev/null 2>&1
+expect 5 fc copy publish --force=unconfirmed "$SCRATCH/docs/after.json" >/dev/null 2>&1
 
 # offline signing keeps only the last file's documents
 mkdir "$SCRATCH/offline"

@@ -6,7 +6,7 @@ store=$SCRATCH/one/store
 
 put() { # NODE NAME
     offer "$SCRATCH/docs/$2" "$2"
-    fc "$1" publish "$SCRATCH/docs/$2" --quiet >/dev/null
+    fc "$1" publish "$SCRATCH/docs/$2" --quiet "${@:3}" >/dev/null
 }
 has() { fc "$1" get "https://offers.example/$2"; }
 epoch() {
@@ -82,7 +82,7 @@ has one early >/dev/null || fail "an entry from before the journal is gone"
 ! has one late1 2>/dev/null || fail "nothing was rolled back"
 
 counters=$(cat "$SCRATCH"/one/keys/*.count? | sha256sum)
-expect 5 put one too-early 2>/dev/null
+expect 5 put one too-early --force=unconfirmed 2>/dev/null
 [ "$(cat "$SCRATCH"/one/keys/*.count? | sha256sum)" = "$counters" ] || fail "something was signed"
 
 start one

@@ -35,7 +35,7 @@ reports() { # NODE REASON: in the text, the JSON and the metrics
 }
 put() {
     offer "$SCRATCH/docs/$2" "$2"
-    fc "$1" publish "$SCRATCH/docs/$2" --quiet >/dev/null
+    fc "$1" publish "$SCRATCH/docs/$2" --quiet "${@:3}" >/dev/null
 }
 governors=(--key "$SCRATCH/alice.key" --key "$SCRATCH/bruno.key" --submit --quiet)
 
@@ -120,7 +120,7 @@ stop spare
 keys=$SCRATCH/one/keys
 stop one
 cp -a "$SCRATCH/one" "$SCRATCH/before"
-for name in a b c; do put one $name; done
+for name in a b c; do put one $name --force=unconfirmed; done
 cp -a "$SCRATCH/one" "$SCRATCH/after"
 swap() { # PART FROM
     rm -r "${SCRATCH:?}/one/$1"

@@ -19,7 +19,7 @@ fc hub submit "$SCRATCH/left.fcr"
 fc hub submit --allow-rival "$SCRATCH/right.fcr"
 left=$(fc hub show "$SCRATCH/left.fcr" --json | jq -r '.[1].hash')
 fc hub charter pin "$left"
-fc hub revoke "Operator of a" --freeze --reason test "${governors[@]}" --out "$SCRATCH/freeze.fcr" --submit
+fc hub revoke "Operator of a" --last-valid 1.1 --reason test "${governors[@]}" --out "$SCRATCH/freeze.fcr" --submit
 fc hub admit "$SCRATCH/a.app" "${governors[@]}" --out "$SCRATCH/readmitted.cert" --submit
 all_ok hub
 

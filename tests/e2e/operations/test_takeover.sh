@@ -16,7 +16,7 @@ eventually 60 knows hub "$(node_key standby)"
 eventually 60 same_digest hub main
 for name in kept hosted; do eventually 60 holds hub $name; done
 stop main
-put main lost # signed while no peer listens
+put main lost --force=unconfirmed # signed while no peer listens
 
 # What interrupted attempts leave: a key without a counter, and a counter without a key.
 fc standby key new feed operator-next-2 >/dev/null

@@ -20,7 +20,7 @@ pumps,,,partners,,,,https://files.example/keys.csv
 END
 expect 3 import_sheet offers.csv
 grep -q '2 new, .* 4 failed' out || fail "$(cat out err)"
-grep -q 'row 4, column D (Audience): "partners".*--for GROUP.*--public' err || fail "$(cat err)"
+grep -q 'row 4, column D (Audience): held, because "partners".*--for GROUP.*--public' err || fail "$(cat err)"
 is_public trees
 is_public wells
 for id in cables pipes valves pumps; do
@@ -37,11 +37,11 @@ expect 3 fc one convert offers.csv >offers.ttl 2>err
 grep -q 'Street trees' offers.ttl
 expect 1 grep -q 'Power cables' offers.ttl
 
-# A restricted offer stays so, and the sheet is refused as a whole.
+# A restricted offer stays so.
 grep -v '^trees\|^wells' offers.csv >partners.csv
 import_sheet --for members partners.csv
 grep -q '4 new' out || fail "$(cat out err)"
-expect 5 import_sheet offers.csv
+import_sheet offers.csv
 expect 4 is_public cables
 import_sheet --public offers.csv
 is_public cables

@@ -12,9 +12,9 @@ padding=$(printf '%0500000d' 0)
 for i in {1..60}; do
     printf '{"id": "https://offers.example/new%d", "type": "Thing", "padding": "%s"}\n' "$i" "$padding"
 done >"$SCRATCH/new.ndjson"
-expect 5 fc one publish -q "$SCRATCH/new.ndjson" - <"$SCRATCH/docs/secret.json" >/dev/null 2>&1
+expect 3 fc one publish -q "$SCRATCH/new.ndjson" - <"$SCRATCH/docs/secret.json" >/dev/null 2>&1
 [[ $(fc one list) != *offers.example* ]] || fail "new offers became public"
-refused 5 'secret.json.* nothing was published' fc one publish "$SCRATCH/docs"
+refused 3 'secret.json: held, because it is a restricted offer' fc one publish "$SCRATCH/docs"
 offer "$SCRATCH/open" open
 fc one publish -q "$SCRATCH/open" | grep ' 1 published' >/dev/null
 

@@ -65,13 +65,13 @@ grep -q "hold this feed back until" "$SCRATCH/said" || fail "said: $(cat "$SCRAT
 fc three status | grep -q "^held back   by other nodes until" || fail "status does not say it"
 fc three status --json | grep -q '"feeds_held_back":1' || fail "status --json does not say it"
 eventually 60 grep -q "other nodes hold back the feed" "$SCRATCH/three.log"
+start one
 token=$(fc three token new web --any 2>/dev/null)
 page=$(sed -n 's/.*answers at //p' "$SCRATCH/three.log" | tail -n 1)
-curl -s -H "Authorization: Bearer $token" -H "Content-Type: application/json" \
+curl -s --retry 20 -H "Authorization: Bearer $token" -H "Content-Type: application/json" \
     -d '{"id":"https://offers.example/http"}' \
     "$page/v1/participants/$(fc three status --json | field operator)/entries" |
-    jq -e '.note | test("hold this feed back until")' >/dev/null || fail "HTTP does not say it"
-start one
+    jq -es 'last.note | test("hold this feed back until")' >/dev/null || fail "HTTP does not say it"
 in_sync() { [ "$(fc three status --json | field sync)" = "in sync" ]; }
 eventually 60 in_sync
 has three later >/dev/null

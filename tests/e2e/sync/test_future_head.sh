@@ -11,7 +11,7 @@ start old
 reaches hub shop old
 for node in shop old hub; do stop $node; done
 set_clock hub 2592000
-publish hub early
+force_publish hub early
 set_clock hub 0
 start hub
 start shop

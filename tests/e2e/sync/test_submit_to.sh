@@ -48,7 +48,8 @@ has_text one second 'the right price'
 
 # What needs other members' feeds is refused.
 refused 5 'restricted offers need' fc shop publish --for members offers/first.json
-refused 5 'needs the federation' fc shop publish --strict offers/first.json
+fc shop publish --strict offers/first.json >out 2>err
+grep -q 'cannot check them here' err || fail "$(cat err)"
 
 # Through a proxy, and after the charter has changed.
 proxy_port=$(new_port)

@@ -341,7 +341,8 @@ enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
     err = fc_source_run_harvest(run, contexts, &result);
     fc_passphrase_forget(cli);
 
-    enum fc_exit status = print_harvest(cli, source, &result, err);
+    enum fc_exit status =
+        cli->is_held_unconfirmed ? FC_EXIT_PARTLY : print_harvest(cli, source, &result, err);
     fc_source_run_close(run);
     free(contexts);
     if (status == FC_EXIT_OK && result.save_err != FC_OK)

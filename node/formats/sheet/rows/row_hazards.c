@@ -58,8 +58,7 @@ static void report_secrecy(struct fc_sheet_reading *reading, const struct fc_she
     if (!reading->options->audience_stated)
         fc_sheet_report_hazard(reading, cell, FC_HAZARD_EXPOSES, "audience",
                                "\"%.60s\" suggests that this offer is not public, but no cell or "
-                               "worksheet restricts an offer: import such rows separately with "
-                               "--for GROUP",
+                               "worksheet restricts an offer: import such rows separately",
                                cell->text);
 }
 

@@ -140,14 +140,12 @@ static void a_catalogue_comes_in_and_goes(void **state)
         {"import two.ttl --dry-run", 0, "dry run: 2 new", nullptr},
         {"import two.ttl", 0, "2 new, 0 changed, 0 unchanged, 0 deleted, 0 failed", nullptr},
         {"import two.ttl --json", 0, "\"unchanged\":2", nullptr},
-        {"import one.ttl --max-delete 0", FC_EXIT_REFUSED, nullptr,
-         "1 of 2 entries are no longer in the catalogue"},
-        {"import one.ttl --max-delete 49%", FC_EXIT_REFUSED, nullptr, "nothing was changed"},
+        {"import one.ttl --max-delete 0", FC_EXIT_PARTLY, "0 deleted", "lacks 1 of its 2"},
+        {"import one.ttl --max-delete 49%", FC_EXIT_PARTLY, "0 deleted", "nothing was changed"},
         {"import one.ttl --keep", 0, "1 unchanged, 0 deleted", nullptr},
         {"import one.ttl --max-delete 50%", 0, "1 unchanged, 1 deleted",
          "deleted https://d.example/2"},
-        {"import empty.ttl", FC_EXIT_REFUSED, nullptr,
-         "1 of 1 entries are no longer in the catalogue"},
+        {"import empty.ttl --prefix https://d.", FC_EXIT_PARTLY, "0 deleted", "lacks 1 of its 1"},
         {"list --json --prefix https://x.example/1", 0, "x.example",
          nullptr}, /* published, not imported */
     };
