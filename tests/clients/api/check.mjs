@@ -52,6 +52,9 @@ const accept = (type) => ({ headers: { Accept: type } });
 const at = (p = participant, key = storage) => ({ participant: p, key });
 const put = (body, headers = auth) =>
   ({ path: at(), body, headers: { ...headers, "Content-Type": "application/ld+json" } });
+/** A size whose service does not exist, which the review finds. */
+const orphan = JSON.stringify({ "@context": "https://schema.org/", "@id": "urn:x:size", "@type": "Service", name: "Size",
+  isVariantOf: { "@id": "urn:x:absent" } });
 const record = Buffer.from(await (await fetch(`${base}/v1/records/${charter}`)).arrayBuffer());
 const query = (key, more) => ({ query: { key, ...more } });
 
@@ -153,6 +156,9 @@ const asked = {
     [{ path: at(participants.find((one) => one.stray_entries === 1).participant) }, 200]],
   publish: [
     [put(made("backup")), 200],
+    [{ ...put(orphan), query: { review: true } }, 403],
+    [{ ...put(orphan), query: { review: true, force: "unconfirmed" } }, 400],
+    [{ ...put(orphan), query: { review: true, force: "price,orphans" } }, 200],
     [put('{"id"'), 400],
     [put("{}", {}), 401],
     [{ ...put("{}"), path: at(none) }, 403],
@@ -172,7 +178,7 @@ const asked = {
   offerPreview: [[put(untitled), 200]],
   sheetTemplate: [[{ headers: auth }, 200], [{ query: { format: "pdf" }, headers: auth }, 400]],
   sheetExport: [[{ path: at(), headers: auth }, 200]],
-  sheetPreview: [[put("Title,Description\nTrees,All trees\n"), 200]],
+  sheetPreview: [[put("Title,Description\nTrees,All trees\n"), 200], [put("Title,Confidential\nTrees,yes\n"), 200]],
   sheetPublish: [[put("Title,Description\nTrees,All trees\n"), 412]],
   publishToGroup: [[{ path: { participant, group: "none" }, headers: auth, body: '{"id":"urn:x"}' }, 400]],
   ownGroups: [[{ path: at(), headers: auth }, 200], [{ path: at(none), headers: auth }, 403]],
