@@ -4,13 +4,14 @@
  *   FEDCAT: the program    PORTS: two free ones for each node
  *   SHOTS: a folder for the screenshots that axe() takes, if wanted */
 import assert from "node:assert/strict";
-import { execFileSync, spawn } from "node:child_process";
+import { execFile, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { copyFileSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import net from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { promisify } from "node:util";
 import { chromium } from "playwright-core";
 import "../support/stale_connections.mjs";
 import { violationsOf } from "./axe.mjs";
@@ -48,6 +49,11 @@ class Node {
   /** Runs a command on this node's home and returns its output. */
   run(...args) {
     return execFileSync(program, [...args, "--home", this.home], { encoding: "utf8", env: this.env, stdio: "pipe" });
+  }
+
+  /** The same, for a command that needs a server of this process. */
+  runInBackground(...args) {
+    return promisify(execFile)(program, [...args, "--home", this.home], { env: this.env });
   }
 
   /** A new token: token("--role", "governor"), token("--participant", "Operator 1"). */

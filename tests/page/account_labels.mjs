@@ -65,7 +65,7 @@ async function warnBeforeSaving(page) {
   await f.axe(page, "labels-editor");
   const submit = async () => {
     await page.locator(".editor button[type=submit]").click();
-    await page.locator("dialog", { hasText: "Publish this change?" }).waitFor();
+    await page.locator("dialog", { hasText: /Something would be lost.*Level 2 \(House\)/s }).waitFor();
   };
   await submit();
   await page.keyboard.press("Escape");

@@ -204,14 +204,14 @@ async function uploadOldSheet(page, old) {
   await api("POST", `${own}/sheet?plan=${plan.plan}`, fix);
   await page.goto(`${node.url}/account/offers/sheet`);
   await choose(page, csv.replace("Dataset 1,Text", "Dataset 1,Mine"));
-  await page.locator(".conflicts tbody tr", { hasText: /Description.*Corrected.*Mine/ }).waitFor();
+  await page.locator("[data-hazard=conflict] tbody tr", { hasText: /Description.*Corrected.*Mine/ }).waitFor();
   await f.axe(page, "conflict");
-  await page.locator("input[name=force]").check();
+  await page.locator("input[name=conflict]").check();
   await page.locator(".differences", { hasText: /Opis.*Corrected.*Mine/ }).waitFor();
   await choose(page, old);
   await page.locator("td", { hasText: /Dataset 1.*Pominięto/ }).waitFor();
   assert.equal(await page.locator(".offers button.main").count(), 0);
-  await page.locator("input[name=force]").check();
+  await page.locator("input[name=conflict]").check();
   await page.locator(".offers button.main").click();
   await eventually(async () => (await api("POST", `${own}/sheet/preview`, old)).unchanged === 21);
 }
@@ -371,15 +371,15 @@ async function restrictOffers() {
 }
 
 async function confirmMarkedRows(page) {
-  const csv = "ID;Title;Description;Vertraulich\nm1;Marked;Text;ja", confirm = page.locator("input[name=public]");
+  const csv = "ID;Title;Description;Vertraulich\nm1;Marked;Text;ja", confirm = page.locator("input[name=exposes]");
   await page.goto(`${node.url}/account/offers/sheet`);
   await choose(page, csv);
-  await page.getByText("no column restricts an offer").waitFor();
+  await page.getByText("may be meant for a group").waitFor();
   assert.equal(await page.locator(".offers button.main").count(), 0);
   await confirm.check();
   await page.locator(".offers button.main").waitFor();
   await choose(page, csv);
-  await page.getByText("no column restricts an offer").waitFor();
+  await page.locator(".offers .notice", { hasText: "Held back: 1" }).waitFor();
   assert.equal(await confirm.isChecked(), false, "the confirmation is for one file");
 }
 
@@ -397,11 +397,14 @@ async function warnOfKeylessMembers(page) {
 function everyCodeHasWords() {
   const read = (...folders) => folders.flatMap((folder) => readdirSync(folder, { recursive: true }).filter((it) => it.endsWith(".c")).map((it) => readFileSync(`${folder}/${it}`, "utf8"))).join("");
   const messages = JSON.parse(readFileSync("node/web/account/offers/i18n/en.json", "utf8")), routes = read("node/http/offers");
-  const sheets = read("node/formats/table", "node/formats/sheet") + routes, codes = new Set();
+  const sheets = read("node/formats/table", "node/formats/sheet", "node/control/change") + routes, codes = new Set();
   /* The code is the first text among the arguments, or one of two. */
-  for (const [call, first, second] of sheets.matchAll(/(?:(?<!void )(?:fc_sheet_report|fc_table_builder_fail)\(|(?<!fc_code \w+ = \{)\.code = (?="))[^";]*"([^"]*)"(?:\s*:\s*"([^"]*)")?/g)) {
+  for (const [call, first, second] of sheets.matchAll(/(?:(?<!void )(?:fc_sheet_report(?:_hazard)?|fc_table_builder_fail)\(|(?<!fc_code \w+ = \{)\.code = (?="))[^";]*"([^"]*)"(?:\s*:\s*"([^"]*)")?/g)) {
     if (!call.includes("book->error.code")) codes.add(first).add(second ?? first);
   }
+  /* A macro names this code. An upload deletes nothing, so it never meets the other two. */
+  codes.add("label_lost");
+  for (const code of ["newer_offer", "too_many_deletions"]) codes.delete(code);
   assert.deepEqual([...codes].sort(), Object.keys(SHEET_PROBLEMS));
   const onlyForPrograms = ["FORMAT", "MISSING", "QUERY"];
   const refusals = [...routes.matchAll(/\b[45]\d\d,\s+"([A-Z_]+)"/g)].map((it) => it[1]).filter((it) => !onlyForPrograms.includes(it));

@@ -285,7 +285,7 @@ async function restrictCredential() {
   });
   await offerFile(page, secret, "Cellars");
   await page.locator("dialog .main").click();
-  await page.locator(".offers .notice.bad", { hasText: "This offer is restricted" }).waitFor();
+  await page.locator("dialog", { hasText: "would become public" }).getByRole("button", { name: "Cancel" }).click();
   assert.equal((await (await fetch(`${node.url}/v1/search?q=cellars`)).json()).total, 0);
 }
 

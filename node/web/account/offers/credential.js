@@ -8,6 +8,7 @@ import { adviceOf, isError, subjectOf } from "../../js/verdict_view.js";
 import { previewOf } from "../../js/view_entry.js";
 import { send } from "../session.js";
 import { chooseAudience } from "./audience.js";
+import { sendReviewed } from "./holds.js";
 import { lossNotice } from "./labels.js";
 import { accountPath, askToConfirm, drawPage, guardAction, HOME, showOutcome, setFlashMessage } from "./parts.js";
 /** @import { Page, Violation } from "./types.js" */
@@ -15,6 +16,9 @@ import { accountPath, askToConfirm, drawPage, guardAction, HOME, showOutcome, se
 const BYTES_MAX = 1024 * 1024; /* of any document */
 
 const OCTET_STREAM = "application/octet-stream"; /* the node detects the media type */
+
+/** The content of a signed file is its issuer's statement, so the user is asked only about readers and sizes. */
+const REVIEW = { accepted: ["price", "loses", "unread", "duplicate"] };
 
 /**
  * Whether JSON has the class of a credential or a presentation.
@@ -54,14 +58,9 @@ async function examineFile(page, body) {
  * @type {(page: Page, body: ArrayBuffer, query: string[][]) => Promise<{ key_hash: string, changed: boolean } | undefined>}
  */
 async function publishFile(page, body, query) {
+  const path = `/v1/participants/${page.participant.participant}/entries`;
   /** @type {(headers?: Record<string, string>) => Promise<any>} */
-  const post = (headers) =>
-    send("POST", `/v1/participants/${page.participant.participant}/entries`, {
-      body,
-      query,
-      type: OCTET_STREAM,
-      headers,
-    });
+  const post = (headers) => sendReviewed("POST", path, { body, query, type: OCTET_STREAM, headers }, REVIEW);
 
   try {
     return await post({ "If-None-Match": "*" });

@@ -16,10 +16,10 @@ import { chooseAudience } from "./audience.js";
 import { emptyEntry, makeCopy, newValue, readDraft } from "./draft.js";
 import { findingsOf } from "./findings.js";
 import { FormView } from "./form_view.js";
+import { sendReviewed } from "./holds.js";
 import { lossNotice } from "./labels.js";
 import {
   accountPath,
-  askToConfirm,
   loadTakedown,
   decisionNotice,
   errorText,
@@ -227,28 +227,23 @@ class Editor {
     const { entry } = this.draft;
     const id = this.page.participant.participant;
     const { keyHash } = this;
-    const warning = lossNotice(await this.latestLosses);
-    if (warning && !(await askToConfirm(t("own_label.publish_ask"), t("offers.anyway"), warning))) return;
+    const review = { labelNotice: lossNotice(await this.latestLosses) };
     const becomesPublic = keyHash && entry.group && !this.audience.group();
     const query = becomesPublic ? [["public", "true"]] : this.audience.query();
 
     try {
       let written;
       if (keyHash) {
-        written = await send("PUT", entryPath(id, keyHash), {
-          body,
-          query,
-          type: entry.media_type,
-          headers: { "If-Match": `"${entry.etag}"` },
-        });
+        const headers = { "If-Match": `"${entry.etag}"` };
+        const options = { body, query, type: entry.media_type, headers };
+        written = await sendReviewed("PUT", entryPath(id, keyHash), options, review);
       } else {
-        written = await send("POST", `/v1/participants/${id}/entries`, {
-          body,
-          query,
-          type: JSON_LD,
-          headers: entry.restores ? { "If-Match": `"${entry.restores}"` } : { "If-None-Match": "*" },
-        });
+        /** @type {Record<string, string>} */
+        const headers = entry.restores ? { "If-Match": `"${entry.restores}"` } : { "If-None-Match": "*" };
+        const options = { body, query, type: JSON_LD, headers };
+        written = await sendReviewed("POST", `/v1/participants/${id}/entries`, options, review);
       }
+      if (!written) return;
       this.leave(t("offers.published"), " ", h("a", { href: entryLink(id, written.key_hash) }, t("files.open")));
     } catch (problem) {
       if (!keyHash || /** @type {any} */ (problem).status !== 412) throw problem;

@@ -16,6 +16,7 @@ import { table } from "../../js/table.js";
 import { verdictBadge } from "../../js/verdict_view.js";
 import { send } from "../session.js";
 import { reportOf } from "./findings.js";
+import { sendReviewed } from "./holds.js";
 import { optionsOf } from "./inputs.js";
 import { lossNotice, renewalNotice } from "./labels.js";
 import {
@@ -55,8 +56,8 @@ async function changeOffer(page, hit, status) {
     const question = t(status ? "offers.deprecate_ask" : "offers.delete_ask", { name: nameOf(hit) }) + warning;
     if (!(await askToConfirm(question, t(status ? "offers.deprecate" : "offers.delete"), losses))) return false;
   }
-  if (status) await send("PUT", `${path}/status`, { json: { status }, headers });
-  else await send("DELETE", path, { headers });
+  if (!status) return Boolean(await sendReviewed("DELETE", path, { headers }));
+  await send("PUT", `${path}/status`, { json: { status }, headers });
   return true;
 }
 

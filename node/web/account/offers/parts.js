@@ -28,8 +28,17 @@ const HALTS = {
  */
 export const isHalt = (problem) => Object.hasOwn(HALTS, problem.code);
 
+/**
+ * Whether the node signs nothing until a peer has confirmed its feed. It shares its code with a busy node, so only
+ * the text tells (FC_SIGNING_UNCONFIRMED).
+ * @type {(problem: any) => boolean}
+ */
+export const isUnconfirmed = (problem) =>
+  problem.status === 503 && /no other operator's node has confirmed/.test(problem.body?.detail);
+
 /** @type {(problem: any) => string} */
 export function errorText(problem) {
+  if (isUnconfirmed(problem)) return t("offers.unconfirmed");
   if (isHalt(problem)) return `${t(HALTS[problem.code])}. ${t("flag.halted")}`;
   const key = `offers.error.${problem.status === 413 ? "TOO_MANY" : problem.code}`;
   if (known(key)) return t(key);
@@ -104,10 +113,11 @@ export function guardAction(place, action) {
 }
 
 /**
- * Asks `question` in a modal dialog. Resolves to true if the user presses the button labelled `action`.
- * @type {(question: string, action: string, warning?: HTMLElement) => Promise<boolean>}
+ * Asks `question` in a modal dialog. Each answer is a value and the label of its button, and the first is the main
+ * one. Resolves to the chosen value, or to "" if the user cancels.
+ * @type {(question: unknown, answers: string[][], warning?: HTMLElement) => Promise<string>}
  */
-export function askToConfirm(question, action, warning) {
+export function askToChoose(question, answers, warning) {
   const dialog = h("dialog",
     {
       class: "offers-dialog",
@@ -119,7 +129,11 @@ export function askToConfirm(question, action, warning) {
       h("p", { id: "question" }, question),
       warning && h("div", { id: "consequence" }, warning),
       h("div", { class: "row" },
-        h("button", { class: "button main", type: "button", on: { click: () => dialog.close("yes") } }, action),
+        answers.map(([value, label], i) =>
+          h("button", { class: i ? "button" : "button main", type: "button", on: { click: () => dialog.close(value) } },
+            label,
+          ),
+        ),
         h("button", { class: "button", type: "button", autofocus: true, on: { click: () => dialog.close() } },
           t("account.cancel"),
         ),
@@ -131,10 +145,17 @@ export function askToConfirm(question, action, warning) {
   return new Promise((resolve) =>
     dialog.addEventListener("close", () => {
       dialog.remove();
-      resolve(dialog.returnValue === "yes");
+      resolve(dialog.returnValue);
     }),
   );
 }
+
+/**
+ * Resolves to true if the user presses the button labelled `action`.
+ * @type {(question: string, action: string, warning?: HTMLElement) => Promise<boolean>}
+ */
+export const askToConfirm = async (question, action, warning) =>
+  Boolean(await askToChoose(question, [["yes", action]], warning));
 
 /** @type {unknown[] | undefined} */
 let flashMessage;

@@ -3,16 +3,29 @@
  * The file is sent twice. The first request returns a plan (node/http/offers/upload_plan.c), which lists the offers
  * that would change and the problems found. The second request publishes. It carries the plan's hash, `plan.plan`,
  * to confirm what the user has seen. */
-import { h, icon, replace } from "../../js/dom.js";
+import { h, icon, replace, say } from "../../js/dom.js";
 import { current, languages, number, t } from "../../js/i18n.js";
 import { busy, notice } from "../../js/states.js";
 import { send } from "../session.js";
 import { chooseAudience } from "./audience.js";
+import { queryOfChoices } from "./holds.js";
 import { optionsOf } from "./inputs.js";
-import { accountPath, errorText, drawPage, guardAction, HOME, isHalt, showOutcome, setFlashMessage } from "./parts.js";
-import { previewOf, cellProblemText } from "./sheet_preview.js";
-/** @import { Page } from "./types.js" */
-/** @import { CellProblem } from "./sheet_preview.js" */
+import {
+  accountPath,
+  errorText,
+  drawPage,
+  guardAction,
+  HOME,
+  isHalt,
+  isUnconfirmed,
+  showOutcome,
+  setFlashMessage,
+} from "./parts.js";
+import { cellProblemText } from "./problem_text.js";
+import { holdsOf } from "./sheet_holds.js";
+import { previewOf } from "./sheet_preview.js";
+/** @import { CellProblem, Page } from "./types.js" */
+/** @import { Choices } from "./sheet_holds.js" */
 
 const BYTES_MAX = 8 * 1024 * 1024;
 
@@ -22,7 +35,8 @@ const countsOf = (plan) =>
     ["source.new", plan.added],
     ["source.changed", plan.changed],
     ["offers.same", plan.unchanged],
-    ["offers.failed", plan.failed],
+    ["offers.failed", plan.failed - plan.held],
+    ...(plan.held > 0 ? [["offers.held", plan.held]] : []),
     ...(plan.skipped > 0 ? [["offers.skipped", plan.skipped]] : []),
   ]
     .map(([key, count]) => `${t(key)}: ${number(count)}`)
@@ -70,6 +84,7 @@ function reportInterruption(outcome, details, problem) {
   const n = problem.body?.published;
   const nodeFailed = problem.status === 0 || problem.status >= 500;
   if (n === undefined && !nodeFailed) throw problem;
+  if (n === 0 && isUnconfirmed(problem)) throw problem; /* the preview stays, for another try */
   /* A halt, such as a revocation, stops all publishing until the governors act, so retrying is not suggested. */
   const showsCount = isHalt(problem) ? n > 0 : n !== undefined;
   replace(details);
@@ -120,12 +135,6 @@ function uploadControls(audienceElement) {
   const file = h("input", { type: "file", accept: ".csv,.xlsx,.ods,.tsv,.txt" });
   const language = h("select", { name: "language" }, optionsOf(Object.entries(languages), current()));
   const { dates, decimal, formats } = formatControls();
-  /* `force` also imports rows whose offer was changed or deleted after the sheet was downloaded. */
-  const force = h("input", { name: "force", type: "checkbox" });
-  /* `confirmPublic` publishes rows to everyone although a cell marks them as restricted. It is offered only after a
-   * preview has refused such rows, because it would also make existing restricted offers public. */
-  const confirmPublic = h("input", { name: "public", type: "checkbox" });
-  const markedRows = h("label", { class: "tick", hidden: true }, confirmPublic, t("offers.publish_marked"));
   /* Clear the selection, or choosing a corrected file with the same name would fire no "change" event. */
   file.addEventListener("click", () => {
     file.value = "";
@@ -137,11 +146,9 @@ function uploadControls(audienceElement) {
       h("label", {}, t("offers.text_language"), language),
     ),
     formats,
-    h("label", { class: "tick" }, force, t("offers.force")),
     audienceElement,
-    markedRows,
   );
-  return { file, selects: [language, dates, decimal], formats, force, confirmPublic, markedRows, card };
+  return { file, selects: [language, dates, decimal], formats, card };
 }
 
 /** @type {(plan: any, click: () => void) => HTMLElement} */
@@ -180,28 +187,31 @@ export async function openSheet(page) {
   const audience = await chooseAudience(page);
   const outcome = h("div");
   const details = h("div", { class: "stack" });
-  const { file, selects, formats, force, confirmPublic, markedRows, card } = uploadControls(audience.element);
+  const { file, selects, formats, card } = uploadControls(audience.element);
   /** @type {ArrayBuffer | undefined} */
   let body;
   let latestRequest = 0;
+  /** @type {Choices} */
+  const choices = new Map();
 
   /** @type {(path: string, query: string[][]) => Promise<any>} */
   const upload = (path, query) =>
     send("POST", accountPath(page, path), { body, type: "application/octet-stream", query, signal: page.signal });
 
-  const preview = async () => {
-    if (audience.group()) confirmPublic.checked = false;
+  /** @param {string} [ticked] the name of the box that has asked for this preview; it keeps the focus */
+  const preview = async (ticked) => {
     const thisRequest = ++latestRequest;
-    const query = [
-      ...selects.map((it) => [it.name, it.value]),
-      ["force", String(force.checked)],
-      ...audience.query(),
-    ];
-    if (confirmPublic.checked) query.push(["public", "true"]);
-    markedRows.hidden = !confirmPublic.checked;
-    replace(outcome, busy());
-    replace(details);
-    const plan = await upload("sheet/preview", query);
+    const query = [...selects.map((it) => [it.name, it.value]), ...queryOfChoices(choices.keys()), ...audience.query()];
+    if (!ticked) {
+      replace(outcome, busy());
+      replace(details);
+    }
+    /* Nobody may publish the previous plan while the next one is made. */
+    details.inert = true;
+    const plan = await upload("sheet/preview", query).catch((problem) => {
+      replace(details);
+      throw problem;
+    });
     if (thisRequest !== latestRequest) return;
 
     const click = guardAction(outcome, async () => {
@@ -214,21 +224,26 @@ export async function openSheet(page) {
       }
     });
     if (plan.problems.some((/** @type {CellProblem} */ it) => it.code.startsWith("ambiguous"))) formats.hidden = false;
-    if (plan.problems.some((/** @type {CellProblem} */ it) => it.code === "audience")) markedRows.hidden = false;
+    const holds = holdsOf(plan, choices, guardAction(outcome, preview));
+    replace(details, holds, previewOf(plan), plan.offers.length > 0 && publishButton(plan, click));
+    details.inert = false;
+    const { scrollX, scrollY } = window;
     reportPlan(outcome, plan);
-
-    replace(details, previewOf(plan, audience.group()), plan.offers.length > 0 && publishButton(plan, click));
+    if (!ticked) return;
+    scrollTo(scrollX, scrollY);
+    /** @type {HTMLElement | null} */ (details.querySelector(`input[name=${ticked}]`))?.focus();
+    say(outcome.textContent);
   };
 
   /* The file is read once, so that what is published is what was previewed. */
   const change = (/** @type {Event} */ event) =>
     guardAction(outcome, async () => {
       const chosen = file.files?.[0];
+      /* Another file, format or audience can hold other rows, which the user has not yet seen. */
+      choices.clear();
       if (event.target === file) {
         replace(details);
         body = undefined;
-        force.checked = false;
-        confirmPublic.checked = false;
         if (chosen?.size > BYTES_MAX) throw Object.assign(new Error(), { status: 413 });
         body = await chosen?.arrayBuffer();
       }

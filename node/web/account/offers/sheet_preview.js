@@ -1,24 +1,18 @@
-/* The preview of a spreadsheet upload: conflicts, problems, recommendations, and old and new values.
+/* The preview of a spreadsheet upload: problems, recommendations, and old and new values.
  *
  * It shows the plan that the node returns (node/http/offers/upload_plan.c). `plan.problems` are the problems found
  * while reading the cells. `plan.offers` are the offers to add or change, each with its violations of the
  * federation's rules in `results`. `plan.columns` says which RDF property each column fills. */
 import { filterList, unreadList } from "../../js/buyer_filters.js";
 import { h, icon } from "../../js/dom.js";
-import { current, number, t } from "../../js/i18n.js";
+import { number, t } from "../../js/i18n.js";
 import { labelOf } from "../../js/labels.js";
 import { table } from "../../js/table.js";
 import { adviceOf, isError, recommendations, subjectOf, verdictBadge } from "../../js/verdict_view.js";
 import { groupName } from "./audience.js";
-import { SHEET_PROBLEMS } from "./sheet_problems.js";
+import { cellProblemText } from "./problem_text.js";
 import { localName } from "./values.js";
-/** @import { Violation } from "./types.js" */
-/**
- * `value` is the cell's text, and `published` is the value in the catalogue. `more_rows` counts further rows with
- * the same problem.
- * @typedef {{ code: string, warning: boolean, worksheet: string, row: number, column: string, heading: string,
- *   value: string, published: string, message: string, more_rows: number, property?: string }} CellProblem
- */
+/** @import { CellProblem, Violation } from "./types.js" */
 /**
  * `via` is the property that leads from the offer to the nested node that a column describes, and `class` is that
  * node's class. `aliases` lists other local names of the property, each between spaces.
@@ -27,7 +21,7 @@ import { localName } from "./values.js";
  */
 /** @typedef {{ rows: string, column: string, text: unknown, warning: boolean }} Line */
 
-const ROWS_SHOWN = 200;
+export const ROWS_SHOWN = 200;
 
 /** A recommendation names at most this many rows. */
 const ROWS_NAMED = 10;
@@ -38,42 +32,27 @@ const CONTEXT_LENGTH = 40;
  * Names a row. A problem with neither a worksheet nor a row is about the whole file.
  * @type {(place: { worksheet: string, row: number }) => string}
  */
-const rowOf = ({ worksheet, row }) => [worksheet, row || ""].filter(Boolean).join(", ") || t("files.file");
+export const rowOf = ({ worksheet, row }) =>
+  [worksheet, row || ""].filter(Boolean).join(", ") || t("files.file");
 
 /**
  * On a narrow screen, table rows become cards without headings, so a row number carries its own label.
  * @type {(rows: string) => unknown}
  */
-const cardTitle = (rows) =>
+export const cardTitle = (rows) =>
   rows === t("files.file") ? rows : h("span", { class: "rows", "data-label": t("offers.row") }, rows);
 
 /** @type {(count: number) => unknown} */
-const omittedNote = (count) => count > 0 && h("p", { class: "muted" }, t("change.rest", { n: count }));
+export const omittedNote = (count) => count > 0 && h("p", { class: "muted" }, t("change.rest", { n: count }));
+
+/** @type {(problem: CellProblem) => string} */
+export const cellOf = ({ column, heading }) => column && column + (heading && ` (${heading})`);
 
 /**
- * A cell's problem in the reader's language, or the node's own English message if that serves better.
- * @type {(problem: CellProblem) => unknown}
+ * Identifies a problem among those of one file.
+ * @type {(problem: CellProblem) => string}
  */
-export function cellProblemText({ code, warning, value, published, message, property = "" }) {
-  const keys = SHEET_PROBLEMS[code];
-  const english = h("span", { lang: "en" }, message);
-  /* A message that names a command-line option is of no use in the browser. */
-  const suitsPage = !/ --[a-z]/.test(message);
-  if (!keys || (current() === "en" && suitsPage)) return english;
-  if (code === "from_source") return t(`offers.${keys.error}`, { name: value });
-  const examples =
-    code === "unknown_value" &&
-    { type: `${t("kind.dataset")}, API, ${t("kind.service")}`, priceCurrency: "EUR, CHF, PLN, …" }[localName(property)];
-  const text = examples ? t("remedy.in", { rule: examples }) : t(`offers.${(warning && keys.warning) || keys.error}`);
-  const publishedKey = code === "reformatted" ? "offers.cell.kept" : "offers.now";
-  return [
-    value && [h("q", {}, value), ": "],
-    text,
-    published && [` ${t(publishedKey)}: `, h("q", {}, published)],
-    /* If the code has several causes, only the node's message says which one applies. */
-    keys.several && suitsPage && h("span", { class: "small muted detail" }, english),
-  ];
-}
+export const placeOf = ({ code, worksheet, row, column }) => JSON.stringify([code, worksheet, row, column]);
 
 /**
  * Returns the headings of up to two columns in which a violation can be corrected. `focus` is the node at fault,
@@ -131,32 +110,17 @@ function violationsOf({ offers, columns }) {
 
 /** @type {(plan: any, problem: CellProblem) => Line} */
 function lineOf({ columns }, problem) {
-  const { column, heading, property, more_rows: more, warning } = problem;
+  const { property, more_rows: more, warning } = problem;
   /* A problem without a cell, such as a missing value, is located by its property. */
   const missing =
     property &&
     (columns.find((/** @type {Column} */ it) => it.property === property)?.heading ?? labelOf({ property }));
   return {
     rows: rowOf(problem) + (more > 0 ? ` (+${number(more)})` : ""),
-    column: column ? column + (heading && ` (${heading})`) : (missing ?? ""),
+    column: cellOf(problem) || (missing ?? ""),
     text: cellProblemText(problem),
     warning,
   };
-}
-
-/** @type {(problem: CellProblem) => boolean} */
-const isHeldPrice = ({ code, warning }) => code === "suspicious_price" && !warning;
-
-/**
- * Whether a price is held, or the sheet conflicts with a later change in the catalogue and there are values to show side by side.
- * @type {(problem: CellProblem) => boolean}
- */
-const isConflict = (it) => isHeldPrice(it) || (it.code === "edit_conflict" && Boolean(it.column || it.published));
-
-/** @type {(problem: CellProblem) => string} */
-function conflictColumnOf(problem) {
-  if (isHeldPrice(problem)) return t("offers.monthly_cost");
-  return problem.column ? `${problem.column} (${problem.heading})` : t("files.title");
 }
 
 /**
@@ -174,10 +138,13 @@ const isRepeated = ({ offers }, { code, worksheet, row, property }) =>
 
 /** @type {(plan: any) => unknown} */
 function problemsOf(plan) {
+  /* sheet_holds.js shows the review's findings, which may be more than fit into `plan.problems`. */
+  const findings = new Set(plan.hazards?.map(placeOf));
   /** @type {CellProblem[]} */
-  const problems = plan.problems.filter((/** @type {CellProblem} */ it) => !isConflict(it) && !isRepeated(plan, it));
+  const others = plan.problems.filter((/** @type {CellProblem} */ it) => !findings.has(placeOf(it)));
+  const problems = others.filter((it) => it.code !== "outdated" && !isRepeated(plan, it));
   const violations = violationsOf(plan);
-  const unlisted = plan.problem_count - plan.problems.length;
+  const unlisted = Math.max(0, plan.problem_count - others.length - (plan.hazards?.length ?? 0));
   const lines = [...problems.map((it) => lineOf(plan, it)), ...violations.filter((it) => !it.warning)].sort(
     (a, b) => Number(a.warning) - Number(b.warning),
   );
@@ -209,29 +176,7 @@ function problemsOf(plan) {
 }
 
 /** @type {(text: string) => unknown} */
-const valueOf = (text) => (text ? h("bdi", {}, text) : h("span", { class: "muted" }, t("offers.empty")));
-
-/** @type {(plan: any) => unknown} */
-function conflictsOf({ problems }) {
-  const conflicts = problems.filter(isConflict);
-  const title = t("offers.conflicts", { count: conflicts.length });
-  /** @type {{ title: string, show: (problem: CellProblem) => unknown }[]} */
-  const columns = [
-    { title: t("offers.row"), show: (it) => cardTitle(rowOf(it)) },
-    { title: t("offers.column"), show: conflictColumnOf },
-    { title: t("offers.now"), show: (it) => valueOf(it.published) },
-    { title: t("offers.yours"), show: (it) => valueOf(it.value) },
-  ];
-  return (
-    conflicts.length > 0 &&
-    h("section", { class: "stack conflicts" },
-      h("h2", {}, title),
-      !conflicts.every(isHeldPrice) && h("p", {}, t("offers.conflicts_lead")),
-      conflicts.some(isHeldPrice) && h("p", {}, t("offers.held_prices_lead")),
-      table(title, columns, conflicts),
-    )
-  );
-}
+export const valueOf = (text) => (text ? h("bdi", {}, text) : h("span", { class: "muted" }, t("offers.empty")));
 
 /**
  * Shortens two long texts to the part in which they differ, with CONTEXT_LENGTH characters on either side.
@@ -253,9 +198,9 @@ function excerpts(before, after) {
 /**
  * Shows the old and new values of a changed offer. If its audience changes, `moves_from` is the old one: "public"
  * or "restricted". If there are no values to show, the changed `fields` are named.
- * @type {(offer: any, group: string) => unknown}
+ * @type {(offer: any) => unknown}
  */
-function differencesOf({ differences, moves_from: from, fields }, group) {
+function differencesOf({ differences, moves_from: from, fields, group }) {
   const everyone = t("offers.audience.everyone");
   const all = [...differences];
   if (from)
@@ -284,16 +229,16 @@ const BADGE_STATES = new Map([
   ["violates", "no"],
 ]);
 
-/** @type {(plan: any, group: string) => unknown} */
-function changesOf({ offers }, group) {
+/** @type {(plan: any) => unknown} */
+function changesOf({ offers }) {
   /* Offers that violate the rules come first, and changed offers before new ones. */
   const rank = (/** @type {any} */ it) => (it.verdict === "violates" ? 2 : 0) + (it.change === "changed" ? 1 : 0);
   const shown = [...offers].sort((a, b) => rank(b) - rank(a)).slice(0, ROWS_SHOWN);
   /** @type {({ title: string, show: (offer: any) => unknown } | false)[]} */
   const columns = [
     { title: t("field.name"), show: (it) => h("bdi", {}, it.title || it.key) },
-    { title: t("offers.row"), show: rowOf },
-    { title: t("nav.changes"), show: (it) => (it.change === "added" ? t("source.new") : differencesOf(it, group)) },
+    { title: t("offers.row"), show: (it) => it.row > 0 && rowOf(it) } /* a size that follows its service has none */,
+    { title: t("nav.changes"), show: (it) => (it.change === "added" ? t("source.new") : differencesOf(it)) },
     shown.some((it) => it.passes) && { title: t("field.passes"), show: (it) => filterList(it.passes) },
     shown.some((it) => it.not_understood) && {
       title: t("field.not_understood"),
@@ -313,8 +258,5 @@ function changesOf({ offers }, group) {
   );
 }
 
-/**
- * `group` is the chosen audience, or "" for everyone.
- * @type {(plan: any, group: string) => unknown}
- */
-export const previewOf = (plan, group) => [conflictsOf(plan), problemsOf(plan), changesOf(plan, group)];
+/** @type {(plan: any) => unknown} */
+export const previewOf = (plan) => [problemsOf(plan), changesOf(plan)];

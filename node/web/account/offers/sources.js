@@ -155,9 +155,11 @@ function harvestOf(source, harvest) {
     ["source.new", number(source.new)],
     ["source.changed", number(source.changed)],
     ["source.deleted", number(source.deleted)],
+    ["offers.held", source.held > 0 && number(source.held)],
     ["source.kept", source.missing > 0 && number(source.missing)],
   ].filter(([, value]) => value);
   return [
+    source.held > 0 && notice("warn", h("p", {}, t("offers.source_held"))),
     source.problem && notice(tones[source.result] ?? "warn", h("p", { lang: "en" }, source.problem)),
     h("dl", { class: "facts card" }, facts.map(([key, value]) => [h("dt", {}, t(key)), h("dd", {}, value)])),
     errorSection("source.left_out", harvest?.failed, "entry"),

@@ -13,6 +13,14 @@ export interface Decided { key: string; key_hash: string; decision: string; with
 export interface LabelAlert { reason: string; text: string; issuer_name: string; valid_until: string | null; offers: number; key?: string; key_hash?: string }
 export interface LabelLosses { offers: number; at_least: boolean; labels: { offer: string; text: string; issuer_name: string }[] }
 
+/* `value` is the cell's text, and `published` the value in the catalogue. `more_rows` counts further rows with the same problem. */
+export interface CellProblem {
+  code: string; warning: boolean; worksheet: string; row: number; column: string; heading: string;
+  value: string; published: string; message: string; more_rows: number; property?: string; hazard?: string;
+}
+/* A finding of the node's review, which holds its change unless it is a warning. `sizes` would lose their service. */
+export interface Hazard extends CellProblem { hazard: string; sizes?: number }
+
 /* The choice of who can read; `group` is empty for everyone. */
 export interface Audience { element: HTMLElement; group: () => string; query: () => string[][] }
 
