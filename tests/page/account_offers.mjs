@@ -587,8 +587,8 @@ async function frozenAndRemoved(page) {
 
 async function previewFrozen(page) {
   const csv = (title) => `ID;Title;Description\nf1;${title};Text`, [{ version }] = (await api("GET", "/v1/search?q=radwege")).hits;
-  const preview = (title) => api("POST", `${own}/sheet/preview`, csv(title));
-  await api("POST", `${own}/sheet?plan=${(await preview("Forged")).plan}`, csv("Forged"));
+  const preview = (title) => api("POST", `${own}/sheet/preview?force=replaces`, csv(title));
+  await api("POST", `${own}/sheet?force=replaces&plan=${(await preview("Forged")).plan}`, csv("Forged"));
   assert.match(JSON.stringify(await preview("Other")), /Forged/);
   await page.goto(`${node.url}/account/offers/sheet`);
   await choose(page, "ID;Title;Description\nz1;Zoos;Text");
