@@ -22,6 +22,13 @@ export const hazardTitle = (hazard) => (known(`offers.hazard.${hazard}`) ? t(`of
 export const sizesOf = (findings) => findings.reduce((sum, it) => sum + (it.sizes ?? 0), 0);
 
 /**
+ * The groups are sorted by name, so that each keeps its place when another is accepted.
+ * @type {(findings: Hazard[]) => Hazard[][]}
+ */
+export const groupByHazard = (findings) =>
+  [...new Set(findings.map((it) => it.hazard))].sort().map((hazard) => findings.filter((it) => it.hazard === hazard));
+
+/**
  * Asks about the findings of one hazard. Resolves to the choice, or to "" if the user cancels.
  * @param {Hazard[]} findings
  * @param {boolean} deletes whether the held request is a deletion
@@ -66,7 +73,7 @@ export async function sendReviewed(method, path, options, { accepted = [], label
       const findings = problem.body?.hazards ?? [];
       const holds = findings.filter((it) => !it.warning && !choices.has(it.hazard));
       if (holds.length === 0) throw problem;
-      for (const ofHazard of Map.groupBy(holds, (it) => it.hazard).values()) {
+      for (const ofHazard of groupByHazard(holds)) {
         const choice = await askAbout(ofHazard, method === "DELETE", labelNotice);
         if (!choice) return undefined;
         choices.add(choice);

@@ -2,7 +2,7 @@
 import { h } from "../../js/dom.js";
 import { number, t } from "../../js/i18n.js";
 import { table } from "../../js/table.js";
-import { hazardTitle, sizesOf, WITH_SIZES } from "./holds.js";
+import { groupByHazard, hazardTitle, sizesOf, WITH_SIZES } from "./holds.js";
 import { cellProblemText } from "./problem_text.js";
 import { cardTitle, cellOf, omittedNote, placeOf, rowOf, ROWS_SHOWN, valueOf } from "./sheet_preview.js";
 /** @import { CellProblem, Hazard } from "./types.js" */
@@ -92,14 +92,13 @@ export function holdsOf(plan, choices, changed) {
   /** @type {Hazard[]} */
   const all = [...(plan.hazards ?? []), ...outdated, ...[...choices.values()].flat()];
   const findings = [...new Map(all.map((it) => [`${it.hazard} ${placeOf(it)}`, it])).values()];
-  /* Sorted, so that a box stays in its place when it is ticked. */
-  const groups = [...Map.groupBy(findings, (it) => it.hazard)].sort(([a], [b]) => a.localeCompare(b));
+  const groups = groupByHazard(findings);
   return (
     groups.length > 0 &&
     h("section", { class: "stack holds" },
       h("h2", {}, t("offers.held")),
       h("p", {}, t("offers.held_lead")),
-      groups.map(([, ofHazard]) => sectionOf(ofHazard, choices, changed)),
+      groups.map((ofHazard) => sectionOf(ofHazard, choices, changed)),
     )
   );
 }
