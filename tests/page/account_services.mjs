@@ -199,7 +199,8 @@ async function sameTextAsSheet(page, { title, price, fee, certificate, company }
   await submit(page);
   const csv = `ID;Type;Title;Description;Price;Set-up fee;Certifications;Subcontractors
 https://cloud.example/${title};Service;Sheet ${title};Typed.;${price};${fee};${certificate};${company} (NL)`;
-  await api("POST", `${own}/sheet?language=en&plan=${(await api("POST", `${own}/sheet/preview?language=en`, csv)).plan}`, csv);
+  const query = "language=en&force=unread";
+  await api("POST", `${own}/sheet?${query}&plan=${(await api("POST", `${own}/sheet/preview?${query}`, csv)).plan}`, csv);
   const form = await hitOf(`"Form ${title}"`), sheet = await hitOf(`"Sheet ${title}"`);
   const typed = async (hit) => (await statements(hit)).filter((it) => /offers|hasCertification|subContractors/.test(it));
   assert.deepEqual(await typed(form), await typed(sheet));
