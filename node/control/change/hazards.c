@@ -5,6 +5,7 @@
 #include <strings.h>
 
 #include "node/control/change/titles.h"
+#include "node/formats/dcat_import/generated_iris.h"
 #include "node/formats/prices/dropped_plans.h"
 #include "node/formats/prices/price_change.h"
 #include "node/formats/prices/small_change.h"
@@ -145,7 +146,7 @@ static enum fc_err check_title(const struct comparison *comparison)
     /* A record without an IRI has got its key because the rest of it matches that entry. */
     const bool is_matched =
         fc_span_begins(fc_span_str(fc_plan_key_of(comparison->plan, comparison->item)),
-                       fc_span_str("urn:fedcat:unnamed:"));
+                       fc_span_str(FC_DCAT_UNNAMED));
     if (comparison->item->names_its_entry || is_matched || !comparison->new.kind ||
         (comparison->plan->options.is_harvest && strcmp(comparison->new.kind, "service") != 0))
         return FC_OK;

@@ -56,7 +56,7 @@ stork,Service,Stork,,alder,,,,,32
 cedar,Service,Cedar,Cedar SA,,FR,FR,https://cedar.example/secret,2023-04-01,
 crane,Service,Crane,,cedar,,,,,32
 END
-import_sheet <<'END'
+import_sheet --public <<'END'
 ID,Type,Title,Provider,Variant of,Registered office,Headquarters,vCPU
 ibis,Service,Ibis,Cedar SA,cedar,FR,FR,32
 END
@@ -68,6 +68,6 @@ shows about_as_reader crane 'according to  https://' 'April 1, 2023'
 for view in page rows about mcp_entry; do lacks $view ibis secret 2023; done
 
 # A size cites nothing of a service that is gone.
-fc solo delete "$base/alder" >out 2>&1 || fail "$(cat out)"
+fc solo delete --force=orphans "$base/alder" >out 2>&1 || fail "$(cat out)"
 becomes '' sources heron
 lacks page heron imprint '5 March'

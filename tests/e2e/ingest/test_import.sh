@@ -79,7 +79,7 @@ for mode in running stopped; do
     refused 2 "mostly describes <https://x.example/Thing>" fc solo import --keep "$d/empty.ttl"
     refused 2 "contains no dcat:Dataset" fc solo import --prefix https://elsewhere.example/ "$d/empty.ttl"
     grep -q '0 deleted' "$SCRATCH/out"
-    counts 0 0 0 3 --max-delete 3 --dry-run "$d/empty.ttl"
+    counts 0 0 0 3 --max-delete 3 --prefix h --dry-run "$d/empty.ttl"
     counts 0 0 0 3 --max-delete 100% --prefix h "$d/empty.ttl"
     [ "$(fc solo get https://offers.example/own)" = "$(cat "$d/own.json")" ] || fail "own entry is gone"
 

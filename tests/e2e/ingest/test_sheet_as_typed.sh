@@ -13,7 +13,7 @@ offer() {
     printf '%s\n' "$headings" "$cells"
 }
 imports() { # SUMMARY OPTION... < SHEET
-    fc solo import --format csv "${@:2}" - >out 2>err || fail "$(cat out err)"
+    fc solo import --format csv "$ANY_EDIT" "${@:2}" - >out 2>err || fail "$(cat out err)"
     grep -q -- "$1" out || fail "$(cat out err), not $1"
 }
 warns() { grep -q -- "$1" err || fail "no \"$1\" in: $(cat err)"; }
@@ -23,7 +23,7 @@ reads() {
     offer "$@" | imports '1 unchanged' --strict
 }
 doubts() {
-    offer "$@" | imports '1 new' --force=unread
+    offer "$@" | imports '1 new'
     mv err first
     offer "$@" | imports '1 unchanged'
     mv first err

@@ -42,7 +42,7 @@ colleague "urn:a,Tram lines,Corrected text,," "urn:d,Maps,Two files,$url/1,JSON"
     "urn:f,Lamps,Added since,,"
 fc solo delete urn:b >out
 sed 's/All wells/All public wells/' monday.csv >edited.csv
-imports 2 'dry run' --strict edited.csv
+imports 2 ' 0 changed' --strict edited.csv
 imports 0 '^skipped  urn:b  row 3: Trees' --dry-run edited.csv
 imports 0 '0 new, 1 changed, 1 unchanged, 0 deleted, 0 failed, 3 skipped' edited.csv
 warns 'row 2: warning: "Bus stops" was skipped, because it was changed'

@@ -6,7 +6,7 @@ node_sources=$(realpath "$(dirname "$0")/../../../node")
 key=https://cloud.example/store
 imports() { # STATUS SUMMARY OPTION... < SHEET
     local status=0
-    fc solo import --format csv "${@:3}" - >out 2>err || status=$?
+    fc solo import --format csv "$ANY_EDIT" "${@:3}" - >out 2>err || status=$?
     [ $status = "$1" ] || fail "status $status instead of $1: $(cat out err)"
     grep -q -- "$2" out || fail "$(cat out err), not $2"
 }

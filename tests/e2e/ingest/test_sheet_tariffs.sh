@@ -5,7 +5,7 @@ cd "$SCRATCH" || exit
 found solo
 
 imports() { # SUMMARY FILE OPTION...
-    fc solo import "${@:2}" >out 2>err || fail "$(cat out err)"
+    fc solo import "$ANY_EDIT" "${@:2}" >out 2>err || fail "$(cat out err)"
     grep -q -- "$1" out || fail "$(cat out err), not $1"
 }
 # costs FILE: each offer's monthly cost and term are what its column "Version" says
@@ -58,7 +58,7 @@ urn:x:three,Service,t,12 1,0.02,12,9,EUR
 urn:x:equal,Service,t,12 1,-,12,12,EUR
 urn:x:reserved,Service,t,9 12,,,9,EUR
 END
-reads columns.csv --strict --force=duplicate
+reads columns.csv --strict
 shows equal 'minimum term 12 months'
 
 cat >unclear.csv <<'END'
@@ -95,7 +95,7 @@ reads copies.csv
 # An edit replaces the plan, and leaves nothing of the old one.
 sed -e 's/47 1,40 EUR[^,]*/45 1,45 EUR\/month/; s/23 36,18,EUR,month,60,36/18 1,18,EUR,month,,/' \
     cells.csv >edited.csv
-imports '2 changed' edited.csv # with --strict, the lost term would hold its offer
+imports '2 changed' edited.csv
 costs edited.csv
 sed 's/12 1,0.02,12,9/14.6 0,0.02,,9/' columns.csv >edited.csv
 imports '1 changed' edited.csv --strict
