@@ -241,13 +241,22 @@ static enum fc_err choose_audience(struct fc_plan *plan, struct fc_plan_item *it
                         "it is a restricted offer, and would become public");
 }
 
+/* The first unchanged document is sent all the same. The node then tells the feed's version, says
+ * if the key cannot sign, and signs the first version after a recovery. */
+static bool sends_unchanged(struct fc_plan *plan)
+{
+    const bool is_first = plan->options.input == FC_PLAN_DOCUMENTS && !plan->has_unchanged;
+    plan->has_unchanged = true;
+    return is_first;
+}
+
 static enum fc_err check_put(struct fc_plan *plan, struct fc_plan_item *item,
                              const struct fc_feed_item *old)
 {
     enum fc_err err = choose_audience(plan, item);
     const struct fc_span document = fc_plan_document_of(plan, item);
     const bool is_same = document.len == 0 || fc_span_eq(document, old->document);
-    if (is_same && item->audience == item->old_audience && !plan->options.sends_unchanged) {
+    if (is_same && item->audience == item->old_audience && !sends_unchanged(plan)) {
         item->is_void = true;
         plan->unchanged++;
         return err;
@@ -260,7 +269,7 @@ static enum fc_err check_put(struct fc_plan *plan, struct fc_plan_item *item,
         err = compare_documents(plan, item, old->document);
     if (err == FC_OK && document.len == 0)
         err = fc_plan_service_of(plan, old->document, &item->service);
-    if (err == FC_OK)
+    if (err == FC_OK && !fc_part_is(fc_span_str(old->key))) /* parts wait with their dataset */
         err = check_source(plan, item);
     if (err == FC_OK && fc_plan_restricts(item))
         err = fc_plan_note_withdrawal(plan, item, old->document);

@@ -88,6 +88,7 @@ struct fc_plan {
     struct fc_spill_text texts;
     struct fc_hash_map keys; /* by key hash */
     uint64_t unchanged;
+    bool has_unchanged;
     uint64_t existing_keys; /* of the input that the feed has */
     bool is_mixed;          /* the input has restricted offers, and names no audience */
 

@@ -64,9 +64,8 @@ struct fc_plan_options { /* the pointers are borrowed */
     enum fc_plan_input input;
     struct fc_audience audience; /* only its `group`, `is_public` and `otherwise` count */
     fc_hazards accepted;
-    bool with_sizes;      /* a service that is deleted or restricted takes its sizes along */
-    bool is_strict;       /* any hold stops everything */
-    bool sends_unchanged; /* the feed needs a version even if nothing changes */
+    bool with_sizes; /* a service that is deleted or restricted takes its sizes along */
+    bool is_strict;  /* any hold stops everything */
     /* The caller may not read restricted offers, so no finding tells what they say. */
     bool is_outsider;
     uint64_t now_ms;

@@ -34,7 +34,6 @@ struct fc_publisher {
     uint32_t keyless_members;    /* of the chosen group: those without a reading key */
     bool forces;                 /* may delete groups and the reading key */
     bool is_unattended;          /* see struct fc_write; set it after opening */
-    bool lacks_first_head;       /* its key has signed nothing since a recovery */
     bool accepts_unconfirmed;    /* see struct fc_write */
     char full[200];              /* which quota an entry did not fit into, and what helps; "" */
     struct fc_label_warnings *labels; /* NULL until something is sent or previewed */

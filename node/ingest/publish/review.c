@@ -32,7 +32,6 @@ void fc_change_review_fill_options(struct fc_publisher *publisher, bool is_dry_r
     options->is_strict = review->is_strict;
     options->now_ms = fc_clock_wall_ms();
     options->is_harvest = review->source != nullptr;
-    options->sends_unchanged = publisher->lacks_first_head && options->input == FC_PLAN_DOCUMENTS;
     options->home = publisher->home;
     options->feed_key = publisher->feed_key;
     if (is_dry_run && publisher->reporter.wants_notes) {

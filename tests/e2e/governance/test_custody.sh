@@ -53,7 +53,7 @@ fc two participants | grep "Operator of one" | grep -q " ok"
 
 # recovered with nothing new to publish: the new key signs what is held all the same
 fc one recover "Operator of one" >/dev/null 2>&1
-fc one publish --force=unconfirmed "$SCRATCH/docs" | grep -q "0 published, 3 unchanged, 0 failed; version 3\."
+fc one publish "$SCRATCH/docs" | grep -q "0 published, 3 unchanged, 0 failed; version 3\."
 eventually 60 speaks_anew two one
 fc two get https://offers.example/d3 >/dev/null
 
@@ -62,7 +62,7 @@ stop two
 cp -a "$SCRATCH/two" "$SCRATCH/clone"
 offer "$SCRATCH/a" from-two
 offer "$SCRATCH/b" from-clone
-fc clone publish "$SCRATCH/b" >/dev/null 2>&1
+fc clone publish --force=unconfirmed "$SCRATCH/b" >/dev/null 2>&1
 start two
 fc two publish "$SCRATCH/a" >/dev/null
 eventually 60 fc one get https://offers.example/from-two

@@ -90,11 +90,11 @@ for mode in running stopped; do
     counts 0 0 4 0 --prefix $site/ "$data/ckan.rdf"
     expect 2 fc solo import --prefix https://c.example/ --keep "$d/b.ttl" >/dev/null 2>"$SCRATCH/err"
     grep -q "^https://b.example/1: does not begin" "$SCRATCH/err"
-    counts 0 0 0 5 --max-delete 5 "$d/empty.ttl"
+    counts 0 0 0 5 --max-delete 5 --prefix h "$d/empty.ttl"
 
     # JSON
     fc solo import "$data/ckan.rdf" --json | grep '"new":4,"changed":0,"unchanged":0,"deleted":0' >/dev/null
-    counts 0 0 0 4 --max-delete 4 "$d/empty.ttl"
+    counts 0 0 0 4 --max-delete 4 --prefix h "$d/empty.ttl"
 done
 
 # one odd value costs that value, and is told with its line

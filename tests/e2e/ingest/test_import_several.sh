@@ -100,7 +100,7 @@ clear_feed
 catalogue a.ttl $a/d/1 $a/api $b/d/1
 deletes '' a.ttl
 catalogue a.ttl $a/d/1
-deletes "$a/api $b/d/1" a.ttl
+deletes "$a/api $b/d/1" --max-delete 2 a.ttl
 clear_feed
 grows_and_shrinks $a/d/1/ $a/d/2/
 grows_and_shrinks 'urn:uuid:1 dct:publisher <urn:org:a>' 'urn:uuid:2 dct:publisher <urn:org:a>'
@@ -151,4 +151,4 @@ deletes urn:uuid:1 --for partners a.ttl
 catalogue a.ttl '[] dct:description "first"'
 deletes '' --for partners a.ttl
 catalogue a.ttl '[] dct:description "second"'
-refused 3 'is a restricted offer' fc solo import a.ttl
+refused 3 'the input has restricted offers' fc solo import --quiet a.ttl

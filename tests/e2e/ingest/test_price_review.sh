@@ -127,7 +127,7 @@ for changed in 2 0 0; do
     says 3 "$changed changed, .* 8 failed" fc hub source run nimbus
     said 'from EUR 14.60 to EUR 0.15. If that is right, run: fedcat source run nimbus --force'
 done
-says 0 'it held 8 of its offers' fc hub source list
+says 0 'it held 8 of its changes' fc hub source list
 says 0 '8 changed, .* 0 failed' fc hub source run nimbus --force
 
 # -- a source of restricted offers, whose costs are shown but never stored --

@@ -6,7 +6,7 @@ found hub
 eventually 60 fc hub reading-key new
 
 imports() { # WORDS OPTION...
-    fc hub import offers.csv --base urn:x: "${@:2}" >out 2>&1 || true
+    fc hub import offers.csv --base urn:x: --force=price "${@:2}" >out 2>&1 || true
     grep -q -- "$1" out || fail "line ${BASH_LINENO[0]}: $(cat out)"
 }
 cached_rows() { echo $((($(find hub/imports -type f ! -name 'sheets-*' -exec cat {} + | wc -c) - 32) / 48)); }
@@ -31,4 +31,5 @@ echo 'c;Service;;1;FR' >>offers.csv
 for _ in 1 2; do imports 'the title is missing' --decimal point; done
 sed -i '$d' offers.csv
 imports '2 changed' --decimal point --for members
-imports 'is a restricted offer' --decimal point
+imports '0 changed, 2 unchanged' --decimal point
+expect 4 fc hub get urn:x:a 2>/dev/null

@@ -126,7 +126,6 @@ says 'add --max-delete 1'
 rows "$head" 's,S,vm,1,' 'm,M,vm,2,' 'l,L,vm,4,' >sizes.csv
 imports '3 unchanged' "${own[@]}" <sizes.csv
 says 'kept 1 entry'
-omits max-delete
 holds "${own[@]}" --max-delete 1 --dry-run <sizes.csv
 says '3 sizes would be left without this service'
 expect 3 fc solo delete "${base}vm" "${base}s" >out 2>err

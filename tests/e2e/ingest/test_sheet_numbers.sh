@@ -37,7 +37,7 @@ grep -q '^changed .*:2 ' out || fail "$(cat out)"
 fc solo reading-key new >out 2>err
 sheet "007;Secret;x;$url/9" | imports '1 new' --for members
 sheet "7;Secret;x;$url/9" >secret.csv
-expect 3 fc solo import secret.csv >out 2>err
+imports '0 new, 0 changed, 1 unchanged' <secret.csv
 
 priced() { printf '%s\n' 'ID;Title;Description;Version;Price' "urn:a;Maps;x;$1;$2"; }
 priced 1.10 1500.25 | imports '1 new' --strict

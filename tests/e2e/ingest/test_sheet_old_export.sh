@@ -62,8 +62,8 @@ imports 0 '1 changed' edited.csv
 
 sed 's/Old text/My text/; s/All trees/My trees/' edited.csv >both.csv
 imports 3 '0 new, 0 changed, 2 unchanged, 0 deleted, 2 failed, 1 skipped' both.csv
-warns 'row 2, column D (Description): the offer now has "Corrected text", and the sheet has "My text"'
-warns 'row 3: "Trees" was edited, but the offer was deleted'
+warns 'row 2, column D (Description): held, because the offer now has "Corrected text", and the sheet has "My text"'
+warns 'row 3: held, because "Trees" was edited, but the offer was deleted'
 imports 3 '"code":"edit_conflict"[^}]*"value":"My text","published":"Corrected text"' --json both.csv
 
 # A copy of a row is a new offer, and a row with nothing but a token is none.
@@ -76,7 +76,7 @@ for damage in 's/\(fc1-.\{30\}\).*/\1/' 's/\(fc1-...\).*/\1/' 's/\(fc1-.\{20\}\)
     warns 'row 3, column AH (Export token): the token is damaged'
 done
 sed 's/fc1-.*z//' edited.csv >cleared.csv
-imports 0 '1 new, 2 changed' --dry-run cleared.csv
+imports 0 '1 new, 2 changed' --dry-run --force=replaces cleared.csv
 
 # Only an offer that the export had, and that has not changed since, is missing from it.
 sed '/^urn:[ae],/d' edited.csv >fewer.csv
@@ -93,7 +93,8 @@ sed -n '1p; /^urn:b,/p' edited.csv >trees.csv
 imports 0 '1 changed' --dry-run --for members trees.csv
 warns 'audience: the group "members"'
 imports 0 '1 changed' --for members trees.csv
-expect 5 fc solo import edited.csv >out 2>err
+fc solo import edited.csv >out 2>err
+expect 4 fc solo get urn:b 2>err
 imports 0 '1 skipped' --public edited.csv
 warns '"Trees" was skipped, because it was restricted'
 imports 0 '1 changed' --dry-run --public --force edited.csv

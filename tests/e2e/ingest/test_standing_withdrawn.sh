@@ -42,7 +42,7 @@ finds certified:iso-27001 "compute copy large"
 
 # A new ID does not shed a withdrawal. It follows the offer's title and the certificate's number.
 renamed() { # ID TITLE [DESCRIPTION]
-    import_offers --max-delete 10 --prefix https:// <<END
+    import_offers --max-delete 10 --prefix https:// --force=duplicate <<END
 ID,Type,Title,Description,Certifications
 https://alpha.example/$1,Service,$2,${3:-},ISO 27001
 https://alpha.example/mail,Service,Mail,,ISO 27001

@@ -269,8 +269,6 @@ static enum fc_err load_participant(struct fc_cli *cli, struct fc_publisher *pub
     }
 
     publisher->participant = participant.id;
-    publisher->lacks_first_head =
-        fc_version_incarnation(participant.feed.version) < certificate.incarnation;
     publisher->held_bytes = participant.feed.bytes;
     snprintf(publisher->name, sizeof publisher->name, "%.*s", (int)certificate.name.len,
              (const char *)certificate.name.data);

@@ -497,7 +497,8 @@ static void a_token_keeps_its_meaning(void **state)
     "-1000000000002-ad0e82z\n"
     (void)state;
     IMPORTS(EXPORTED("Bänke", "12,5"), "outdated:2 skipped");
-    IMPORTS(EXPORTED("Bänke", "13"), "edit_conflict:2 failed");
+    IMPORTS(EXPORTED("Bänke", "13"), "added missing_value:2 edit_conflict:2");
+    hold(nullptr, fc_span_str("")); /* as the review would */
     IMPORTS("ID,Title (de),Description,Price\nurn:a,Bänke,x,12.50\n", "added");
     IMPORTS(EXPORTED("Bänke", "13"), "changed Price");
     IMPORTS(EXPORTED("Bänke", "13,00"), "unchanged");
