@@ -80,11 +80,11 @@ imports 0 '1 new, 2 changed' --dry-run --force=replaces cleared.csv
 
 # Only an offer that the export had, and that has not changed since, is missing from it.
 sed '/^urn:[ae],/d' edited.csv >fewer.csv
-imports 0 '1 deleted, 0 failed, 2 skipped' --max-delete 1 fewer.csv
-warns 'urn:a was added or changed after the export and is kept'
-warns 'urn:f was added or changed after the export and is kept'
+imports 3 '1 deleted, 2 failed, 2 skipped' --max-delete 1 fewer.csv
+warns 'urn:a was added or changed after the export, and would be deleted'
+warns 'urn:f was added or changed after the export, and would be deleted'
 imports 0 '2 new, 2 changed, 1 unchanged, 1 deleted' --force --max-delete 1 edited.csv
-warns 'urn:f was added or changed after the export, and --force deletes it'
+warns 'warning: urn:f was added or changed after the export'
 fc solo get urn:b | grep -q 'All trees'
 
 # An offer that was restricted after the export stays so.
