@@ -71,10 +71,10 @@ def correct_clocks(federation, nodes):
         feeds.check_dates(federation, node)
 
 
-def publish(federation, step, participant):
+def publish(federation, step, participant, accepted=None):
     """A command must succeed, and must not use a time that is ahead."""
     writes.publish_new(Writer(federation, participant, participant.signer), step,
-                       step.pick(writes.keys_in(participant, "roads")))
+                       step.pick(writes.keys_in(participant, "roads")), accepted=accepted)
     feeds.check_dates(federation, participant.signer)
 
 
@@ -99,12 +99,12 @@ def start_wrong(federation, step):
     participant, node = prepare(federation, step)
     pinned = pinned_version(node)
     node.stop()
-    if step.one_in(2):
+    if is_alone := step.one_in(2):
         federation.cut_off(node)
     node.set_clock(step.pick(BEHIND if step.one_in(3) else AHEAD), federation.skew)
     node.start()
     feeds.watch(feeds.START_SECONDS + feeds.WATCH_SECONDS, check_harmless, federation, node, pinned)
-    publish(federation, step, participant)
+    publish(federation, step, participant, "unconfirmed" if is_alone else None)
     correct_clocks(federation, [node])
     return "done"
 

@@ -118,6 +118,21 @@ class Node(Machine):
         """A released node gets fewer operations and checks."""
         return self.program is self.federation.program
 
+    def must_be_confirmed(self):
+        """Whether a peer has confirmed its feeds since its start, or will while a command waits."""
+        federation = self.federation
+        if self.process and self.process is self.confirmed_process:
+            return True
+        return not federation.replaced_hubs and any(
+            hub.hub and hub.operator != self.operator and hub.process
+            and (not self.process or hub.answered_at < self.answered_at)
+            and hub.restored_at < federation.model.settled_at
+            and frozenset((self, hub)) not in federation.site.links for hub in federation.usable())
+
+    def force(self, hazard):
+        """The options that accept a hazard. A released node has no review."""
+        return [f"--force={hazard}"] if hazard and self.is_under_test() else []
+
     def confirm_clock(self):
         self.must("clock", "--confirm")
         self.may_outvote_peers = True
@@ -401,14 +416,19 @@ class Federation:
         return node
 
     def check_groups(self, participant, report):
-        """After a recovery, the operator corrects the groups that its report lists."""
+        """After a recovery, the operator corrects the groups that its report lists. Like the
+        recovery, that goes on without a peer."""
+        def correct(*words):
+            node, words = participant.signer, ["group", *words, "--as", participant.key_name]
+            if node.run(*words).is_unconfirmed():
+                node.run(*words, *node.force("unconfirmed"))
+
         for group, name in sorted(participant.removed_members):
             if group in report:
-                participant.signer.run("group", "remove", group, self.participants[name].argument(),
-                                       "--as", participant.key_name)
+                correct("remove", group, self.participants[name].argument())
         participant.removed_members.clear()
         if "group confirm" in report:
-            participant.signer.run("group", "confirm", "--as", participant.key_name)
+            correct("confirm")
 
     def may_lose(self, participant, time):
         """A recovery may undo the changes from `time` on, but not readmit a reader unnoticed."""

@@ -5,6 +5,7 @@ import time
 import recovery
 import writes
 from checks import settle
+from documents import document
 from federation import Skip
 from heads import describe, history, is_dated_ahead
 from machines import Violation
@@ -91,6 +92,26 @@ def check_cannot_sign(writer, step):
         raise Violation("8 key signed after a rollback", f"{writer.participant} at {writer.node}")
     if "fedcat repair" not in answer.text:
         raise Violation("10 refusal does not name repair", f"at {writer.node}:\n{answer.text}")
+
+
+def check_held_alone(writer, step, by_command=True):
+    """For a node that has reached no other operator since its start, or is stopped and cut off.
+    A command waits 10 s for a peer. A token is refused at once, and cannot force the write."""
+    federation, node, key = writer.federation, writer.node, f"urn:late:{writer.participant}"
+    marker, answers = federation.new_marker(step, writer.participant, key), []
+    if node.process:
+        path, body = f"/v1/participants/{writer.participant.id}/entries", document(key, marker)
+        token = node.token("owner", writer.participant)
+        if node.request("POST", path + "?force=unconfirmed", body, token).outcome != "refused":
+            raise Violation("8 key signed without a peer", f"a token forced it at {node}")
+        answers.append(node.request("POST", path, body, token))
+    if by_command:
+        answers.append(writes.publish(writer, step, key, marker, PUBLIC))
+    for answer in answers:
+        is_starting = answer.status == 503 and "has just started" in answer.text
+        if answer.outcome != "refused" or not (answer.is_unconfirmed() or is_starting):
+            raise Violation("8 key signed without a peer",
+                            f"status {answer.status} at {node}:\n{answer.text}")
 
 
 def out_of_step(federation, node):

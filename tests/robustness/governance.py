@@ -128,7 +128,14 @@ def revoke(federation, step, route=decide):
     if participant.signer.restored_at >= federation.model.settled_at:
         settle(federation, step)  # until a restore has finished, there is no version to freeze at
     federation.touched.add(participant)
-    outcome = route(federation, step, "revoke", participant.id, f"--{mode}", "--reason", "test")
+    words = "revoke", participant.id, f"--{mode}", "--reason", "test"
+    outcome = route(federation, step, *words)
+    if mode == "freeze" and outcome == "unknown":  # it is drafted only on a node that is in sync
+        settle(federation, step)
+        federation.unconfirmed.add(federation.north)
+        outcome = route(federation, step, *words)
+        if outcome == "unknown":
+            raise Violation("6 freeze was held", f"although {federation.north} is in sync")
     if outcome == "done":
         federation.feed(participant).revoke(mode)
         participant.revoked_in_recovery |= participant in federation.unconfirmed

@@ -1,4 +1,4 @@
-"""Operations in which a node reaches no other operator, and must still get its work done."""
+"""Operations in which a node reaches no other operator."""
 
 import contextlib
 import time
@@ -6,7 +6,8 @@ from pathlib import Path
 
 import feeds
 import sources
-from checks import CONVERGE_SECONDS, catch_up, check_gate_open, eventually, open_gates
+import writes
+from checks import CONVERGE_SECONDS, catch_up, check_gate_open, eventually, heal, open_gates
 from federation import Skip
 from machines import Violation
 from model import PUBLIC
@@ -72,6 +73,33 @@ def restart_often(federation, step):
     node.restart()
     catch_up(federation)
     return "done"
+
+
+def check_freeze_is_held(federation, node, participant):
+    name = federation.new_name("decision{}.fcr")
+    answer = node.run("revoke", participant.id, "--freeze", "--reason", "test",
+                      *federation.governor_options(), "-o", name)
+    if answer.status != 3 or (federation.site.folder / name).exists():
+        raise Violation("8 freeze was drafted without a peer", f"at {node}:\n{answer.text}")
+
+
+def publish_alone(federation, step):
+    """The node is cut off, and stopped or restarted. The write is forced, or waits for a peer."""
+    participant = feeds.pick_signer(federation, step, lambda it: it.signer.is_under_test())
+    node, key = participant.signer, f"urn:late:{participant}"
+    writer = Writer(federation, participant, node)
+    node.stop()
+    federation.cut_off(node)
+    if step.one_in(2):
+        node.start()
+    feeds.check_held_alone(writer, step)
+    if node.process:
+        check_freeze_is_held(federation, node, federation.participants["Far"])
+    if step.one_in(2):
+        return writes.publish_new(writer, step, key, accepted="unconfirmed")
+    node.stop()
+    heal(federation, but=node)
+    return writes.publish_new(writer, step, key)
 
 
 def set_checkpoint_seconds(federation, nodes, seconds):

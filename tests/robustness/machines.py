@@ -15,12 +15,14 @@ import subprocess
 import threading
 import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
 from typing import NamedTuple
 
 # Every run has its own block of loopback addresses, so the ports are the same everywhere.
 CLAIM_PORT, RELAY_PORT, GOSSIP_PORT, HTTP_PORT = 7390, 7391, 7392, 7393
 HANG_SECONDS = 150
 QUESTION_END = "[no]: "
+UNCONFIRMED = "no other operator's node has confirmed"
 TIMED_OUT = 124  # an exit status of timeout(1)
 ENVIRONMENT = {name: value for name, value in os.environ.items()
                if not name.lower().endswith("_proxy") and name != "FEDCAT_HOME"}
@@ -41,6 +43,10 @@ class Answer(NamedTuple):
     status: int | None
     text: str
     outcome: str  # "done", "refused" or "unknown"
+
+    def is_unconfirmed(self):
+        """Whether the write was held because no peer has confirmed the feed."""
+        return self.status in (3, 503) and UNCONFIRMED in self.text
 
     def objects(self):
         """The JSON objects, each on a line or all in an array."""
@@ -95,8 +101,8 @@ class Site:
             sockets = {f"socket:[{row[9]}]" for row in map(str.split, table)
                        if row[1].endswith(f":{port:04X}")}
         for machine in self.machines:
-            with contextlib.suppress(OSError, AttributeError):  # it may stop at any moment
-                for entry in list(os.scandir(f"/proc/{machine.process.pid}/fd")):
+            with contextlib.suppress(OSError):  # it may stop at any moment
+                for entry in machine.open_files():
                     with contextlib.suppress(OSError):
                         if os.readlink(entry) in sockets:
                             return machine
@@ -159,6 +165,7 @@ class Machine:
         self.home = f"{name}/home"
         self.log = site.folder / f"{name}.log"
         self.process, self.paused, self.full = None, False, False
+        self.command = None  # the process that was last spawned
         self.answered_at = 0  # for the first time since it was last started
         self.environment = ENVIRONMENT
         self.can_jump = False  # whether set_clock reaches the daemon that was last started
@@ -205,8 +212,17 @@ class Machine:
         return f"{self.program.name} {shlex.join(words)} --home {self.home}"
 
     def spawn(self, words, wrapper=(), stdin=subprocess.DEVNULL, **streams):
-        return subprocess.Popen([*wrapper, self.program.path, *words, "--home", self.home],
-                                env=self.environment, cwd=self.site.folder, stdin=stdin, **streams)
+        self.command = subprocess.Popen(
+            [*wrapper, self.program.path, *words, "--home", self.home], env=self.environment,
+            cwd=self.site.folder, stdin=stdin, **streams)
+        return self.command
+
+    def open_files(self):
+        """Those of the daemon. On a stopped node, a command that signs starts one as its child."""
+        daemon, command = self.process, self.command
+        pids = [daemon.pid] if daemon else [] if not command else \
+            Path(f"/proc/{command.pid}/task/{command.pid}/children").read_text().split()
+        return [it for pid in pids for it in os.scandir(f"/proc/{pid}/fd")]
 
     @contextlib.contextmanager
     def clock_behind(self, seconds, library):
@@ -324,7 +340,8 @@ class Machine:
         if status == 1 and not (quiet or killing or self.full) \
                 and words[0] not in ("restore", "takeover", "source", "follow"):
             raise Violation(f"6 {words[0]} failed", f"{self.command_line(words)}\n{text}")
-        unknown = killed or status in (3, 6) or "outcome is unknown" in text
+        is_held = f"nothing was changed, because {UNCONFIRMED}" in text
+        unknown = killed or status in (3, 6) and not is_held or "outcome is unknown" in text
         return self.answer(status, text, status == 0, unknown, quiet)
 
     def converse(self, words, reply):

@@ -13,7 +13,8 @@ def import_large(writer, step):
     federation.model.file_markers.add(files)
     audience = writer.audience(step)
     answer = writer.run("import", federation.site.write(
-        "large.ttl", large_dataset(key, marker, files)), "--keep", *options(audience))
+        "large.ttl", large_dataset(key, marker, files)), "--keep", *options(audience),
+        *writer.node.force(writer.retitles(key)))
     writer.check_accepted(answer, writer.can_put(key, audience))
     writer.put(key, marker, audience, answer.outcome, "import", files=files)
     return answer.outcome
@@ -46,7 +47,7 @@ def another_audience(writer, step, key):
 def move_by_sheet(writer, step, key):
     audience = another_audience(writer, step, key)
     marker = writer.federation.new_marker(step, writer.participant, key)
-    answer = send_sheet(writer, step, f"ID,Title\n{key},{marker}\n", audience)
+    answer = send_sheet(writer, step, f"ID,Title\n{key},{marker}\n", audience, writer.retitles(key))
     writer.check_accepted(answer, writer.can_put(key, audience) and writer.has_whole(key))
     writer.put(key, marker, audience, answer.outcome, "sheet")
     return answer.outcome

@@ -84,7 +84,19 @@ class Source:
                 self.owned.remove(key)
                 self.absences[key] = 0
 
-    def results(self, feed, key, old):
+    def may_delete_too_much(self, feed, audience):
+        """Whether more than half of its entries for this audience may be missing."""
+        missing = kept = 0
+        for key in self.portal.records:
+            served = self.served(key)
+            has = [bool(it) and it.audience == audience for it in feed.cells["offer", key]]
+            if served and served.audience == audience:
+                kept += key in self.owned and all(has)
+            else:
+                missing += any(has)
+        return missing > kept
+
+    def results(self, feed, key, old, unlimited=False):
         """What a complete harvest may leave in a cell that has the value `old`."""
         served, portal = self.served(key), self.portal
         if old and old.origin != "source":
@@ -93,7 +105,8 @@ class Source:
             if key not in self.owned | self.taking_over:
                 return {old, served}
         if not served:
-            return {None} if self.absences.get(key, 0) > 1 else {old, None}
+            is_held = old and not unlimited and self.may_delete_too_much(feed, old.audience)
+            return {None} if self.absences.get(key, 0) > 1 and not is_held else {old, None}
         if not old and key in portal.deleted_by_hand:
             return {None, served}  # a source that is new, or restored, does not know
         audiences = {served.audience, old.audience if old else PUBLIC} - {PUBLIC}
@@ -122,9 +135,11 @@ class Source:
     def complete_harvest(self, feed, confirms_absence):
         for key in self.absences:
             self.absences[key] += 2 if confirms_absence else 1
-        for key in self.portal.records:
+        results = {key: {it for old in feed.cells["offer", key]
+                         for it in self.results(feed, key, old, confirms_absence)}
+                   for key in self.portal.records}
+        for key, values in results.items():
             cell, served = ("offer", key), self.served(key)
-            values = {it for old in feed.cells[cell] for it in self.results(feed, key, old)}
             if len(values) == 1:
                 feed.change(cell, "done", lambda _: next(iter(values)))
             if served and values == {served}:

@@ -27,7 +27,7 @@ class Service(NamedTuple):
         plain, repeating = self.sizes()
         return ("ID,Type,Title,Publisher,Variant of,vCPU,Data stored in,Registered office,"
                 "Headquarters,Certifications\n"
-                f"{self.key},Service,Compute,,,,Lyon (FR),FR,FR,ISO 27001\n"
+                f"{self.key},Service,Compute {self.key.rpartition("/")[2]},,,,Lyon (FR),FR,FR,ISO 27001\n"
                 f"{plain},Service,Small,,{self.key},2,,,,\n"
                 f"{repeating},Service,Large,{self.participant.legal_name},{self.key},8,,,,\n")
 

@@ -12,20 +12,28 @@ from writer import Writer, options, query
 from writes import keys_in
 
 
-def send_sheet(writer, step, text, audience):
-    """The answer's outcome is that of the sheet's one changed row."""
+def upload(writer, step, name, parameters):
+    """The answer's text begins with the preview, which lists the holds."""
+    kill_after, writer.node.kill_after = writer.node.kill_after, None
+    preview = writer.request(copy.copy(step), "POST", "/v1/account/{feed}/sheet/preview",
+                             "@" + name, parameters)
+    if preview.outcome != "done":
+        return preview._replace(outcome="refused")
+    writer.node.kill_after = kill_after
+    answer = writer.request(step, "POST", "/v1/account/{feed}/sheet", "@" + name,
+                            f"{parameters}&plan={json.loads(preview.text).get('plan')}")
+    return answer._replace(text=f"{preview.text}\n{answer.text}")
+
+
+def send_sheet(writer, step, text, audience, accepted=None):
+    """The answer's outcome is that of the sheet's one changed row. `accepted` is a hazard."""
     name = writer.node.site.write("offers.csv", text)
     if step.one_in(2):
-        answer = writer.run("import", name, *options(audience), "--json")
+        answer = writer.run("import", name, *options(audience), *writer.node.force(accepted),
+                            "--json")
     else:
-        kill_after, writer.node.kill_after = writer.node.kill_after, None
-        answer = writer.request(copy.copy(step), "POST", "/v1/account/{feed}/sheet/preview",
-                                "@" + name, query(audience))
-        if answer.outcome != "done":
-            return answer._replace(outcome="refused")
-        writer.node.kill_after = kill_after
-        answer = writer.request(step, "POST", "/v1/account/{feed}/sheet", "@" + name,
-                                f"{query(audience)}&plan={json.loads(answer.text).get('plan')}")
+        answer = upload(writer, step, name,
+                        query(audience) + (f"&force={accepted}" if accepted else ""))
     if answer.outcome == "done" and '"published":0' in answer.text:
         return answer._replace(outcome="refused")
     return answer
@@ -35,7 +43,8 @@ def import_sheet(federation, step):
     writer = Writer.pick(federation, step)
     key = step.pick(keys_in(writer.participant, step.pick(["trees", "roads"])))
     marker, audience = federation.new_marker(step, writer.participant, key), writer.audience(step)
-    answer = send_sheet(writer, step, f"ID,Title,Access URL\n{key},{marker},{FILE}\n", audience)
+    answer = send_sheet(writer, step, f"ID,Title,Access URL\n{key},{marker},{FILE}\n", audience,
+                        writer.retitles(key))
     writer.check_accepted(answer, writer.can_put(key, audience) and all(  # not a credential
         not it or it.origin != "publish" for it in writer.feed.cells["offer", key]))
     writer.put(key, marker, audience, answer.outcome, "sheet")

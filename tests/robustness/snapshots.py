@@ -173,10 +173,13 @@ def roll_back(federation, step, is_alone=False):
     changed = change_elsewhere(federation, step, node)
     if is_alone:
         federation.cut_off(node)
+    elif step.one_in(2):
+        feeds.check_cannot_sign(writer, step)  # the command starts the node
     node.start()
     if is_alone:
         feeds.watch(feeds.START_SECONDS + feeds.WATCH_SECONDS, feeds.check_same_branch, node,
                     histories)
+        feeds.check_held_alone(writer, step, by_command=step.one_in(3))
     catch_up(federation)
     feeds.check_same_branch(node, histories)
     feeds.check_uncontested(federation)
@@ -234,6 +237,7 @@ def roll_back_with_standby(federation, step):
     hub.start()
     standby.start()
     feeds.watch(feeds.START_SECONDS + feeds.WATCH_SECONDS, check_unconfirmed, hub, histories)
+    feeds.check_held_alone(writer, step, by_command=step.one_in(3))
     catch_up(federation)
     apply_remedy(writer, step, forgotten)
     writes.publish_new(writer, step, f"urn:late:{operator}")

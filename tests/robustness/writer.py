@@ -98,11 +98,19 @@ class Writer:
             and self.feed.can_restrict(audience or PUBLIC)
 
     def check_accepted(self, answer, is_valid):
-        is_starting = answer.status == 503 and "has just started" in answer.text \
+        is_starting = answer.status == 503 \
+            and ("has just started" in answer.text or answer.is_unconfirmed()) \
             and time.monotonic() < self.node.answered_at + SETTLE_SECONDS
-        if is_valid and answer.outcome != "done" and self.is_unhindered() and not is_starting:
+        is_alone = answer.is_unconfirmed() and not self.node.must_be_confirmed()
+        if is_valid and answer.outcome != "done" and self.is_unhindered() \
+                and not (is_starting or is_alone):
             raise Violation("6 valid write was refused", f"status {answer.status} for "
                             f"{self.participant} at {self.node}:\n{answer.text}")
+
+    def retitles(self, *keys):
+        """The hazard of an import that may give one of these offers a new marker, if any."""
+        return "replaces" if self.node.is_under_test() and any(
+            self.feed.since(0, ("offer", key)) != {None} for key in keys) else None
 
     def check_rules(self, outcome, what):
         """For a write that makes a group or a restricted offer."""

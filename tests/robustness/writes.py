@@ -8,6 +8,7 @@ from checks import settle
 from documents import catalogue, credential, document, event
 from federation import Skip, key_hash
 from interfaces import ALL
+from machines import Violation
 from model import MEMBERS, PUBLIC, Version
 from writer import Writer, options, query
 
@@ -43,9 +44,10 @@ def putting(route, edits=False, takes_audience=True, status=None, replaces=True)
     return operation
 
 
-def publish(writer, step, key, marker, audience):
+def publish(writer, step, key, marker, audience, accepted=None):
     text = json.dumps((document if step.one_in(2) else credential)(key, marker))
-    return writer.run("publish", writer.node.site.write("offer.json", text), *options(audience))
+    return writer.run("publish", writer.node.site.write("offer.json", text), *options(audience),
+                      *writer.node.force(accepted))
 
 
 def post(writer, step, key, marker, audience):
@@ -140,7 +142,7 @@ def import_catalogue(federation, step):
     audience = writer.audience(step)
     limit = step.pick([None, None, "0", "100%"])
     answer = writer.run("import", federation.site.write("catalogue.ttl", catalogue(markers)),
-                        *options(audience),
+                        *options(audience), *writer.node.force(writer.retitles(*markers)),
                         *(["--max-delete", limit, "--prefix", keys[0][:-1]] if limit else []))
     outcome = answer.outcome
     writer.check_accepted(answer, all(writer.can_put(key, audience) for key in keys) and (
@@ -204,10 +206,12 @@ def sign_offline(federation, step):
     return answer.outcome
 
 
-def publish_new(writer, step, key, audience=PUBLIC):
-    """Publishes a new version by a command."""
+def publish_new(writer, step, key, audience=PUBLIC, accepted=None):
+    """Publishes a new version by a command. `accepted` is a hazard."""
     marker = writer.federation.new_marker(step, writer.participant, key)
-    answer = publish(writer, step, key, marker, audience)
+    answer = publish(writer, step, key, marker, audience, accepted)
+    if accepted == "unconfirmed" and answer.is_unconfirmed():
+        raise Violation("6 forced write was held", f"at {writer.node}:\n{answer.text}")
     writer.check_accepted(answer, writer.can_put(key, audience))
     writer.put(key, marker, audience, answer.outcome)
     return answer.outcome
