@@ -1,5 +1,8 @@
 """The documents that participants publish. Each has a marker as its title."""
 
+import io
+import zipfile
+
 DCAT, DCT, ODRL = \
     "http://www.w3.org/ns/dcat#", "http://purl.org/dc/terms/", "http://www.w3.org/ns/odrl/2/"
 CONTEXT = {"dcat": DCAT, "dct": DCT, "odrl": ODRL}
@@ -43,3 +46,24 @@ def large_dataset(key, marker, files):
         f"<{key}> dcat:distribution <{key}/{number}> . <{key}/{number}> a dcat:Distribution; "
         f"dcat:accessURL <https://files.example/{files}/{number}>; "
         f'<https://files.example/padding> "{"-" * 90000}" .\n' for number in range(LARGE_FILES))
+
+
+def workbook(rows, hidden):
+    """An XLSX file with one hidden row. It is not compressed, so its markers can be found."""
+    schemas = "http://schemas.openxmlformats.org"
+    main, kinds = f"{schemas}/spreadsheetml/2006/main", f"{schemas}/officeDocument/2006/relationships"
+
+    def link(kind, target):
+        return (f'<Relationships xmlns="{schemas}/package/2006/relationships">'
+                f'<Relationship Id="r" Type="{kinds}/{kind}" Target="{target}"/></Relationships>')
+
+    cells = "".join(f'<row hidden="{int(row is hidden)}">' + "".join(
+        f'<c t="inlineStr"><is><t>{it}</t></is></c>' for it in row) + "</row>" for row in rows)
+    with zipfile.ZipFile(file := io.BytesIO(), "w") as book:
+        book.writestr("_rels/.rels", link("officeDocument", "xl/workbook.xml"))
+        book.writestr("xl/_rels/workbook.xml.rels", link("worksheet", "offers.xml"))
+        book.writestr("xl/workbook.xml", f'<workbook xmlns="{main}" xmlns:r="{kinds}"><sheets>'
+                      '<sheet name="Offers" sheetId="1" r:id="r"/></sheets></workbook>')
+        book.writestr("xl/offers.xml",
+                      f'<worksheet xmlns="{main}"><sheetData>{cells}</sheetData></worksheet>')
+    return file.getvalue()

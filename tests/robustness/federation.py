@@ -149,8 +149,8 @@ class Node(Machine):
         self.federation.witness(self, self.command_line(words), answer.text,
                                 self.keys_of(reader) if reader else
                                 self.reading_keys if "--as" in words else set(), not quiet,
-                                asked="".join(self.site.read("@" + it).decode() for it in words
-                                              if it == "offers.csv"))
+                                asked="".join(str(self.site.read("@" + it)) for it in words
+                                              if it in ("offers.csv", "offers.xlsx")))
         return answer
 
     def must(self, *words, quiet=False):
@@ -233,6 +233,7 @@ class Federation:
         self.busy = set()  # the participants that write most
         self.clouds, self.register_keys = {}, set()  # see cloud.py
         self.services = []  # see services.py
+        self.orphaned = set()  # services that were withdrawn with --force=orphans
         self.kill_after = None  # for the next writer's node
         self.replaced_hubs = set()
         self.heads = {}  # (participant, version): the hash of the head that was first seen
@@ -433,7 +434,7 @@ class Federation:
     def may_lose(self, participant, time):
         """A recovery may undo the changes from `time` on, but not readmit a reader unnoticed."""
         feed = self.feed(participant)
-        feed.roll_back(time, ("offer", "reading key"))
+        feed.roll_back(time, ("offer", "price", "reading key"))
         participant.forget_harvests(self.nodes)
         for cell in [it for it in feed.cells if it[0] == "group"]:
             members = frozenset().union(*filter(None, feed.cells[cell]))

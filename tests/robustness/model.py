@@ -1,8 +1,8 @@
 """What the manual says that each caller may see. It knows nothing of processes or HTTP.
 
 Every version of an offer has a marker as its title: a word that occurs nowhere else. A feed is a
-set of cells (offers, groups and the reading key), and each cell holds the set of values that it may
-have. An acknowledged write leaves one value, and a write of unknown outcome adds one.
+set of cells (offers, prices, groups and the reading key), and each cell holds the set of values
+that it may have. An acknowledged write leaves one value, and a write of unknown outcome adds one.
 
 Changes take time to spread. The federation *settles* from time to time: all faults end and all
 nodes catch up. What happened before that is known everywhere; what happened since may not be.
@@ -89,7 +89,7 @@ class Feed:
             self.assign(cell, self.cells[cell] | new)
             self.pending[cell] |= new
 
-    def roll_back(self, time, kinds=("offer", "group", "reading key"), or_lose=False):
+    def roll_back(self, time, kinds=("offer", "price", "group", "reading key"), or_lose=False):
         """Changes from `time` on may be undone, or with `or_lose` leave nothing."""
         for cell in {name for until, name, _ in self.history if until >= time and name[0] in kinds}:
             self.assign(cell, self.since(time, cell) | ({None} if or_lose else set()))

@@ -12,6 +12,7 @@ import damage
 import feed_keys
 import governance
 import hand_made
+import holds
 import isolation
 import maintenance
 import mirrors
@@ -124,6 +125,13 @@ OPERATIONS = {
     "identity": (1, attestations.with_label(mirrors.change_identity)),
     "harvest-register": (1.5, attestations.with_label(mirrors.harvest_register)),
     "end-service": (2, standing.end_service),
+    "drop-price": (1, holds.on_service(holds.drop_price)),
+    "rename-id-column": (0.5, holds.on_service(holds.rename_id_column)),
+    "delete-service": (1, holds.on_service(holds.delete_service)),
+    "restrict-service": (1, holds.on_service(holds.restrict_service)),
+    "retitled-row": (0.7, holds.retitled_row),
+    "hidden-row": (0.7, holds.hidden_row),
+    "confidential-row": (0.7, holds.confidential_row),
     "group": (7, readers.change_group),
     "replace-reading-key": (2, readers.replace_reading_key),
     "lend-reading-key": (3, readers.lend_reading_key),
@@ -194,6 +202,7 @@ OPERATIONS = {
     "suspend-all": (0.02, clocks.suspend_all),
     "restart-often": (0.05, isolation.restart_often),
     "reach-own-hub": (0.05, isolation.reach_own_hub),
+    "publish-alone": (0.1, isolation.publish_alone),
     "roll-back": (0.3, snapshots.roll_back),
     "roll-back-alone": (0.3, snapshots.roll_back_alone),
     "roll-back-twice": (0.1, snapshots.roll_back_twice),

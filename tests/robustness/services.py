@@ -1,7 +1,8 @@
 """Services that have sizes, and what a node should say about the sizes.
 
-As in cloud.py, the expected answer follows from the entries that the node itself holds, so it is
-right whatever restores and crashes have done to them. The name and the blocks are the model's.
+A cell ("price", key) of the model holds what the public may see of a service or a size: its price,
+or None if it is not shown. As in cloud.py, a size's standing follows from the entries that the node
+itself holds, so it is right whatever restores and crashes have done to them.
 """
 
 from typing import NamedTuple
@@ -12,6 +13,7 @@ from federation import Participant, key_hash
 from machines import Violation
 
 WARNINGS = {"deprecated", "ended", "revoked", "unavailable", "service_missing"}
+PRICES, NO_PRICE = (70, 200), "no price"  # of the sizes, and of their service
 INHERITED = "hosting-only:EU jurisdiction-only:EU certified:iso-27001"
 
 
@@ -22,14 +24,15 @@ class Service(NamedTuple):
     def sizes(self):
         return [f"{self.key}/plain", f"{self.key}/repeating"]
 
-    def sheet(self):
+    def sheet(self, prices=PRICES):
         """One size names its provider, which must change nothing."""
-        plain, repeating = self.sizes()
+        (plain, repeating), name = self.sizes(), self.key.rpartition("/")[2]
         return ("ID,Type,Title,Publisher,Variant of,vCPU,Data stored in,Registered office,"
-                "Headquarters,Certifications\n"
-                f"{self.key},Service,Compute {self.key.rpartition("/")[2]},,,,Lyon (FR),FR,FR,ISO 27001\n"
-                f"{plain},Service,Small,,{self.key},2,,,,\n"
-                f"{repeating},Service,Large,{self.participant.legal_name},{self.key},8,,,,\n")
+                "Headquarters,Certifications,Price (EUR/month)\n"
+                f"{self.key},Service,Compute {name},,,,Lyon (FR),FR,FR,ISO 27001,\n"
+                f"{plain},Service,Small,,{self.key},2,,,,,{prices[0]}\n"
+                f"{repeating},Service,Large,{self.participant.legal_name},{self.key},8,,,,,"
+                f"{prices[1]}\n")
 
 
 def sizes_found(node, filters=""):
@@ -51,6 +54,24 @@ def expected_of_sizes(federation, node, service):
             "lifecycle": ["current" if status in ("active", "deprecated") else "unavailable"]}
 
 
+def check_prices(federation, node, service, hits):
+    """A held row keeps its entry, and no interruption leaves a size without its service."""
+    participant, feed = service.participant, federation.feed(service.participant)
+    sizes = {key: it["monthly"]["amount"] for key, it in hits.items()
+             if it.get("variant_of") == service.key}
+    if sizes.keys() - service.sizes():
+        raise Violation("2 size is on sale twice", f"{node} has {sorted(sizes)}")
+    found = {key: sizes.get(key) for key in service.sizes()}
+    if not federation.model.may_be_blocked(participant.name, service.key):
+        found[service.key] = NO_PRICE if held(node, participant, service.key) else None
+        if sizes and not found[service.key] and service not in federation.orphaned:
+            raise Violation("5 size was left without its service", f"{node} has {sorted(sizes)}")
+    for key, price in found.items():
+        if price not in feed.cells["price", key]:
+            raise Violation("1 wrong price", f"{key} at {node} has {price}, "
+                            f"and the model {feed.cells['price', key]}")
+
+
 def check_sizes(federation, node):
     services = [it for it in federation.services if not federation.feed(it.participant).revoked]
     if not services:
@@ -58,6 +79,7 @@ def check_sizes(federation, node):
     hits, inheriting = sizes_found(node), sizes_found(node, INHERITED)
     lifecycles = {it: sizes_found(node, f"lifecycle:{it}") for it in ("current", "unavailable")}
     for service in services:
+        check_prices(federation, node, service, hits)
         name = service.participant.legal_name
         named = sizes_found(node, f'origin:own provider:"{name}"')
         expected = expected_of_sizes(federation, node, service)

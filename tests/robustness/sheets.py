@@ -26,8 +26,11 @@ def upload(writer, step, name, parameters):
 
 
 def send_sheet(writer, step, text, audience, accepted=None):
+    return send_file(writer, step, writer.node.site.write("offers.csv", text), audience, accepted)
+
+
+def send_file(writer, step, name, audience, accepted):
     """The answer's outcome is that of the sheet's one changed row. `accepted` is a hazard."""
-    name = writer.node.site.write("offers.csv", text)
     if step.one_in(2):
         answer = writer.run("import", name, *options(audience), *writer.node.force(accepted),
                             "--json")

@@ -3,7 +3,7 @@
 from checks import settle
 from federation import Skip
 from governance import apply, await_recovery, decide, expendable, governing
-from services import Service
+from services import NO_PRICE, PRICES, Service
 from writer import Writer
 
 
@@ -13,6 +13,8 @@ def publish_service(writer):
     service = Service(participant, federation.new_name(f"https://{participant.host}/cloud/vm{{}}"))
     answer = writer.run("import", federation.site.write("sizes.csv", service.sheet()))
     writer.check_accepted(answer, writer.feed.has_keys())
+    for key, price in zip([service.key, *service.sizes()], [NO_PRICE, *PRICES]):
+        writer.change(("price", key), answer.outcome, lambda _: price)
     writer.end()
     if answer.outcome != "refused":
         federation.services.append(service)
