@@ -51,7 +51,8 @@ def large_dataset(key, marker, files):
 def workbook(rows, hidden):
     """An XLSX file with one hidden row. It is not compressed, so its markers can be found."""
     schemas = "http://schemas.openxmlformats.org"
-    main, kinds = f"{schemas}/spreadsheetml/2006/main", f"{schemas}/officeDocument/2006/relationships"
+    main = f"{schemas}/spreadsheetml/2006/main"
+    kinds = f"{schemas}/officeDocument/2006/relationships"
 
     def link(kind, target):
         return (f'<Relationships xmlns="{schemas}/package/2006/relationships">'

@@ -43,9 +43,9 @@ def check_held(writer, answer, hazard, is_valid=True):
 
 # -- a row of datasets ----------------------------------------------------------------------------
 
-def on_row(hazard, send, accepted=None, audience=None):
+def on_row(hazard, send, accepted="replaces", audience=None):
     """An operation that sends an ordinary and a doubtful row. Each attempt has new markers, so a
-    held one may never appear. The hold is accepted with a hazard's name or with an audience."""
+    held one may never appear. `accepted` and `audience` accept the hold, and the new titles."""
     def operation(federation, step):
         writer = pick_writer(federation, step)
         keys = [federation.new_name(f"https://{writer.participant.host}/rows/{{}}")
@@ -70,7 +70,7 @@ def on_row(hazard, send, accepted=None, audience=None):
         outcome = check_held(writer, answer, hazard, writer.can_put(keys[0], None))
         put(keys[:1], markers, None, outcome)
         if outcome == "done" and step.one_in(2):
-            markers, answer = attempt(send, audience, ",".join(filter(None, ["replaces", accepted])))
+            markers, answer = attempt(send, audience, accepted)
             writer.check_accepted(answer, writer.can_put(keys[0], audience))
             put(keys, markers, audience, outcome := answer.outcome)
         return outcome
@@ -98,7 +98,7 @@ def send_hidden(writer, step, rows, *choices):
 
 
 retitled_row = on_row("replaces", send_rows)
-hidden_row = on_row("exposes", send_hidden, accepted="exposes")
+hidden_row = on_row("exposes", send_hidden, accepted="exposes,replaces")
 confidential_row = on_row("exposes", send_confidential, audience=MEMBERS)
 
 
