@@ -20,7 +20,7 @@ from typing import NamedTuple
 
 # Every run has its own block of loopback addresses, so the ports are the same everywhere.
 CLAIM_PORT, RELAY_PORT, GOSSIP_PORT, HTTP_PORT = 7390, 7391, 7392, 7393
-HANG_SECONDS = 150
+HANG_SECONDS, STOP_SECONDS = 150, 20
 QUESTION_END = "[no]: "
 UNCONFIRMED = "no other operator's node has confirmed"
 TIMED_OUT = 124  # an exit status of timeout(1)
@@ -220,8 +220,7 @@ class Machine:
     def open_files(self):
         """Those of the daemon. On a stopped node, a command that signs starts one as its child."""
         daemon, command = self.process, self.command
-        pids = [daemon.pid] if daemon else [] if not command else \
-            Path(f"/proc/{command.pid}/task/{command.pid}/children").read_text().split()
+        pids = [daemon.pid] if daemon else children_of(command) if command else []
         return [it for pid in pids for it in os.scandir(f"/proc/{pid}/fd")]
 
     @contextlib.contextmanager
@@ -307,7 +306,8 @@ class Machine:
         """Kills the daemon, or else the command, while the body runs. Yields whether it will."""
         delay, self.kill_after = self.kill_after, None
         victim = self.process or command
-        timer = threading.Timer(delay, victim.kill) if delay is not None else None
+        kill = subprocess.Popen.kill if self.process else kill_command
+        timer = threading.Timer(delay, kill, [victim]) if delay is not None else None
         if timer:
             self.site.note(f"# kill -9 {f'${self}' if self.process else 'the command'} after "
                            f"{delay * 1000:.0f} ms")
@@ -421,6 +421,23 @@ class Machine:
         if not done and not quiet:
             self.site.note(f"#   {outcome} ({status}): {' '.join(text.split())[:400]}")
         return Answer(status, text, outcome)
+
+
+def children_of(process):
+    with contextlib.suppress(OSError):  # it may have ended
+        return [int(it) for it in
+                Path(f"/proc/{process.pid}/task/{process.pid}/children").read_text().split()]
+    return []
+
+
+def kill_command(process):
+    """A node that a command has started must then stop by itself. That takes a moment."""
+    children, deadline = children_of(process), time.monotonic() + STOP_SECONDS
+    process.kill()
+    for pid in children:
+        with contextlib.suppress(OSError):  # a process that has ended has no open files
+            while os.listdir(f"/proc/{pid}/fd") and time.monotonic() < deadline:
+                time.sleep(0.03)
 
 
 def read_terminal(terminal, command_line):
