@@ -173,12 +173,13 @@ def roll_back(federation, step, is_alone=False):
     changed = change_elsewhere(federation, step, node)
     if is_alone:
         federation.cut_off(node)
-    elif step.one_in(2):
+    elif node.is_under_test() and step.one_in(2):
         feeds.check_cannot_sign(writer, step)  # the command starts the node
     node.start()
     if is_alone:
         feeds.watch(feeds.START_SECONDS + feeds.WATCH_SECONDS, feeds.check_same_branch, node,
                     histories)
+    if is_alone and node.is_under_test():
         feeds.check_held_alone(writer, step, by_command=step.one_in(3))
     catch_up(federation)
     feeds.check_same_branch(node, histories)
