@@ -11,6 +11,7 @@ from model import Model
 
 MARKER = re.compile("zq[b-x]{10}")
 PORTAL_TOKEN = "portal.token"
+ECHOED_FILES = "offers.csv", "offers.xlsx", "catalogue.ttl"  # a report may quote their titles
 
 
 class Skip(Exception):
@@ -150,7 +151,7 @@ class Node(Machine):
                                 self.keys_of(reader) if reader else
                                 self.reading_keys if "--as" in words else set(), not quiet,
                                 asked="".join(str(self.site.read("@" + it)) for it in words
-                                              if it in ("offers.csv", "offers.xlsx")))
+                                              if it in ECHOED_FILES))
         return answer
 
     def must(self, *words, quiet=False):
