@@ -11,6 +11,7 @@ from model import Model
 
 MARKER = re.compile("zq[b-x]{10}")
 PORTAL_TOKEN = "portal.token"
+ECHOED_FILES = "offers.csv", "offers.xlsx", "catalogue.ttl"  # a report may quote their titles
 
 
 class Skip(Exception):
@@ -118,6 +119,21 @@ class Node(Machine):
         """A released node gets fewer operations and checks."""
         return self.program is self.federation.program
 
+    def must_be_confirmed(self):
+        """Whether a peer has confirmed its feeds since its start, or will while a command waits."""
+        federation = self.federation
+        if self.process and self.process is self.confirmed_process:
+            return True
+        return not federation.replaced_hubs and any(
+            hub.hub and hub.operator != self.operator and hub.process
+            and (not self.process or hub.answered_at < self.answered_at)
+            and hub.restored_at < federation.model.settled_at
+            and frozenset((self, hub)) not in federation.site.links for hub in federation.usable())
+
+    def force(self, hazard):
+        """The options that accept a hazard. A released node has no review."""
+        return [f"--force={hazard}"] if hazard and self.is_under_test() else []
+
     def confirm_clock(self):
         self.must("clock", "--confirm")
         self.may_outvote_peers = True
@@ -134,8 +150,8 @@ class Node(Machine):
         self.federation.witness(self, self.command_line(words), answer.text,
                                 self.keys_of(reader) if reader else
                                 self.reading_keys if "--as" in words else set(), not quiet,
-                                asked="".join(self.site.read("@" + it).decode() for it in words
-                                              if it == "offers.csv"))
+                                asked="".join(str(self.site.read("@" + it)) for it in words
+                                              if it in ECHOED_FILES))
         return answer
 
     def must(self, *words, quiet=False):
@@ -218,6 +234,7 @@ class Federation:
         self.busy = set()  # the participants that write most
         self.clouds, self.register_keys = {}, set()  # see cloud.py
         self.services = []  # see services.py
+        self.orphaned = set()  # services that were withdrawn with --force=orphans
         self.kill_after = None  # for the next writer's node
         self.replaced_hubs = set()
         self.heads = {}  # (participant, version): the hash of the head that was first seen
@@ -401,19 +418,24 @@ class Federation:
         return node
 
     def check_groups(self, participant, report):
-        """After a recovery, the operator corrects the groups that its report lists."""
+        """After a recovery, the operator corrects the groups that its report lists. Like the
+        recovery, that goes on without a peer."""
+        def correct(*words):
+            node, words = participant.signer, ["group", *words, "--as", participant.key_name]
+            if node.run(*words).is_unconfirmed():
+                node.run(*words, *node.force("unconfirmed"))
+
         for group, name in sorted(participant.removed_members):
             if group in report:
-                participant.signer.run("group", "remove", group, self.participants[name].argument(),
-                                       "--as", participant.key_name)
+                correct("remove", group, self.participants[name].argument())
         participant.removed_members.clear()
         if "group confirm" in report:
-            participant.signer.run("group", "confirm", "--as", participant.key_name)
+            correct("confirm")
 
     def may_lose(self, participant, time):
         """A recovery may undo the changes from `time` on, but not readmit a reader unnoticed."""
         feed = self.feed(participant)
-        feed.roll_back(time, ("offer", "reading key"))
+        feed.roll_back(time, ("offer", "price", "reading key"))
         participant.forget_harvests(self.nodes)
         for cell in [it for it in feed.cells if it[0] == "group"]:
             members = frozenset().union(*filter(None, feed.cells[cell]))
