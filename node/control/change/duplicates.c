@@ -140,7 +140,7 @@ static enum fc_err report_twins(struct search *search, const struct fc_hash *ide
                                                   .value = search->old_title,
                                                   .published = search->old->key},
                         "\"%.100s\" is published already, as %.300s. If they are the same, "
-                        "use that entry's ID",
+                        "use that entry's ID, and check the heading of the ID column",
                         search->old_title, search->old->key);
 }
 

@@ -160,6 +160,18 @@ static enum fc_err decide(struct fc_plan *plan)
     return err;
 }
 
+/* Whoever is told to force a hidden row must not publish a confidential worksheet by that. */
+static void limit_forced_exposure(struct fc_plan *plan)
+{
+    const struct fc_plan_options *options = &plan->options;
+    if (!(options->accepted & FC_HAZARD_HIDDEN) ||
+        (options->audience.is_public && !options->is_harvest))
+        return;
+    for (size_t i = 0; i < plan->findings.count; i++)
+        if (fc_hazard_findings_at(&plan->findings, i).hazard == FC_HAZARD_HIDDEN)
+            plan->holding |= FC_HAZARD_EXPOSES;
+}
+
 enum fc_err fc_plan_review(struct fc_plan *plan)
 {
     if (plan->is_reviewed)
@@ -170,6 +182,7 @@ enum fc_err fc_plan_review(struct fc_plan *plan)
     if (err == FC_OK)
         err = fc_plan_find_sizes(plan);
     plan->fixed_findings = plan->findings.count;
+    limit_forced_exposure(plan);
     if (err == FC_OK)
         err = decide(plan);
     plan->is_reviewed = err == FC_OK;

@@ -70,12 +70,18 @@ static void write_remedy(const struct fc_change_review *review, const struct fc_
         (void)snprintf(out, REMEDY_BYTES, "If that is right, run: fedcat source run %s %s",
                        review->source, fc_change_review_source_options(hazard, options));
     else if (hazard == FC_HAZARD_EXPOSES)
-        (void)snprintf(out, REMEDY_BYTES, "Add --for GROUP, or --public to publish it to everyone");
+        (void)snprintf(
+            out, REMEDY_BYTES,
+            "Add --for GROUP, or --public for everyone; either applies to the whole input");
     else if (hazard == FC_HAZARD_DELETES)
         (void)snprintf(out, REMEDY_BYTES,
                        "If that is right, add --max-delete %s; --dry-run then lists them. To keep "
                        "them, add --keep",
                        found->finding.problem.value);
+    else if (hazard == FC_HAZARD_DUPLICATE)
+        (void)snprintf(out, REMEDY_BYTES, "If they differ, add --force=duplicate");
+    else if (hazard == FC_HAZARD_REPLACES)
+        (void)snprintf(out, REMEDY_BYTES, "To replace it anyway, add --force=replaces");
     else if (found->sizes > 0 && !review->with_sizes)
         (void)snprintf(out, REMEDY_BYTES, "To take them along, add --with-sizes");
     else
@@ -97,9 +103,9 @@ static void report_warning(struct conclusion *conclusion, const struct fc_plan_f
 {
     const struct fc_publisher *publisher = conclusion->publisher;
     const struct fc_hazard_finding *finding = &found->finding;
-    const bool has_been_asked_for =
-        finding->hazard & (FC_HAZARD_EXPOSES | FC_HAZARD_DELETES | FC_HAZARD_CONFLICT);
-    if ((has_been_asked_for && found->kind != FC_OP_DELETE) ||
+    const fc_hazards asked_for = FC_HAZARD_DELETES | FC_HAZARD_CONFLICT |
+                                 (publisher->audience.is_public ? FC_HAZARD_EXPOSES : 0);
+    if (((finding->hazard & asked_for) && found->kind != FC_OP_DELETE) ||
         conclusion->warnings++ >= WARNINGS_SHOWN)
         return;
     char row[FC_SHEET_PLACE_BYTES];

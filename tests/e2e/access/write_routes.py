@@ -143,8 +143,8 @@ def expected(name, caller, kind, audience):
         return "partners" if sends and audience == "partners" else None
     if route.effect != "put":
         return "deleted" if route.effect == "delete" else "revoked"
-    keeps_audience = route.edits or name == SHEET
-    return audience or ("public" if kind != "restricted" else "partners" if keeps_audience else None)
+    keeps_group = route.edits or name == SHEET
+    return audience or ("public" if kind != "restricted" else "partners" if keeps_group else None)
 
 
 def listed(*kinds):

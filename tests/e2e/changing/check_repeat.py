@@ -42,7 +42,7 @@ class Repeat(OneSource):
         other.write_text(json.dumps({"@id": key, "@type": DATASET}))
         self.command("publish", other)
         self.converts_once("0 new, 1 changed")
-        self.command("import", "--keep", other)
+        self.command("import", "--keep", "--force=replaces", other)
         self.converts_once("0 new, 1 changed")
         self.command("set-status", "deprecated", key)
         self.converts_once()

@@ -364,6 +364,12 @@ class Audiences(Case):
         self.assertEqual(way.send(sent, *FOR_GROUP).status, 3)
         self.assertEqual(self.audiences(way), {"other": GROUP})
 
+    def test_forcing_a_hidden_row_exposes_nothing_confidential(self):
+        way = ways.Sheet()
+        sent = Input((replace(MACHINE, is_hidden=True), OTHER), worksheet="Confidential")
+        self.assertEqual(way.send(sent, "--force=exposes").status, 3)
+        self.assertEqual(self.audiences(way), {})
+
     def test_service_takes_sizes_of_all_audiences_along(self):
         for way in ways.Publish(), ways.Form():
             self.succeeds(way.send(Input((SERVICE, SIZE, OTHER))))
