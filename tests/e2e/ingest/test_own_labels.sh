@@ -6,6 +6,8 @@ here=$(cd "$(dirname "$0")/.." && pwd)
 o=https://shop.example
 
 run() { # COMMAND...: at the provider; it succeeds, and all output goes to the file "out"
+    # A stopped node would be started to ask its peer.
+    case $1 in publish | import | delete | set-status) set -- "$@" --force=unconfirmed ;; esac
     fc shop "$@" >out 2>&1 || fail "line ${BASH_LINENO[0]}: $*: $(cat out)"
 }
 said() { grep -q -- "$1" out || fail "line ${BASH_LINENO[0]}: no \"$1\" in: $(cat out)"; }

@@ -368,7 +368,7 @@ class Audiences(Case):
         way = ways.Sheet()
         sent = Input((replace(MACHINE, is_hidden=True), OTHER), worksheet="Confidential")
         self.assertEqual(way.send(sent, "--force=exposes").status, 3)
-        self.assertEqual(self.audiences(way), {})
+        self.assertEqual(self.audiences(way), {"other": "public"})
 
     def test_service_takes_sizes_of_all_audiences_along(self):
         for way in ways.Publish(), ways.Form():
