@@ -121,7 +121,7 @@ schools=$(key_of Schools) budget=$(key_of Budget)
 counts 0 3 0 0 import 3.ttl
 counts 0 0 3 0 import 3.ttl
 [ "$(key_of Trees) $(key_of Colleges)" = "$trees $schools" ] || fail "keys have moved"
-counts 0 0 1 2 import 4.ttl # the landing page is its own now, and once gave Trees its key
+counts 0 0 1 2 import --max-delete 2 4.ttl # the landing page is its own now, and once gave Trees its key
 [ "$(key_of Budget)" = "$budget" ] || fail "Budget has the key of another dataset"
 turtle "$(unnamed Budget other | sed 's|/data>|/other>|')" >5.ttl
 counts 1 0 0 0 import --keep 5.ttl # in a part of a catalogue, a title proves nothing

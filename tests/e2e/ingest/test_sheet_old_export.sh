@@ -13,7 +13,7 @@ imports() { # STATUS SUMMARY ARGUMENT...
 warns() { grep -q -- "$1" err || fail "no \"$1\" in: $(cat err)"; }
 colleague() { # ROW...
     printf '%s\n' 'ID,Title,Description,Download URL,Format' "$@" >colleague.csv
-    imports 0 '0 failed' "${as[@]}" --force=replaces colleague.csv
+    imports 0 '0 failed' "${as[@]}" colleague.csv
 }
 # columns HEADING... < CSV: only these columns, with the rows in reverse order
 columns() {
@@ -38,6 +38,7 @@ start solo
 head -n 1 monday.csv | grep -q ',Currency,Export token' || fail "$(head -n 1 monday.csv)"
 imports 0 '5 unchanged' --strict monday.csv
 
+as=(--force=replaces)
 colleague "urn:a,Tram lines,Corrected text,," "urn:d,Maps,Two files,$url/1,JSON" "urn:d,,,$url/2,CSV" \
     "urn:f,Lamps,Added since,,"
 fc solo delete urn:b >out

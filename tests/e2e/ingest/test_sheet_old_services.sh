@@ -4,12 +4,14 @@
 # shellcheck source=tests/e2e/upgrading.sh
 . "$(dirname "$0")/../upgrading.sh"
 
+accepted=("$ANY_EDIT")
 imports() { # SUMMARY FILE [OPTION...]
-    fc solo import "$ANY_EDIT" "${@:2}" >out 2>err || fail "$2: $(cat out err)"
+    fc solo import "${accepted[@]}" "${@:2}" >out 2>err || fail "$2: $(cat out err)"
     grep -q -- "$1" out || fail "$2: $(cat out err), not $1"
 }
 
 store() {
+    [ -z "${RELEASED:-}" ] || local accepted=() # it has no review
     found solo
     cat >services.csv <<'END'
 ID,Type,Title,Description,Category,Location,Status,Price (EUR/month),Currency,Email

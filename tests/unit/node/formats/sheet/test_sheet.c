@@ -503,8 +503,8 @@ static void a_token_keeps_its_meaning(void **state)
     IMPORTS(EXPORTED("Bänke", "13"), "changed Price");
     IMPORTS(EXPORTED("Bänke", "13,00"), "unchanged");
     IMPORTS(EXPORTED("Alte Bänke", "13"), "changed Title (de)");
-    IMPORTS(EXPORTED("Alte Bänke", "14"), "edit_conflict:C2 failed");
     IMPORTS(EXPORTED("Bänke", "13"), "outdated:2 skipped");
+    IMPORTS(EXPORTED("Alte Bänke", "14"), "changed Price edit_conflict:C2");
 }
 
 static void reformatting_is_told_from_editing(void **state)
