@@ -217,6 +217,7 @@ signs web none-left-when-stopped
 start hub
 start web
 eventually 120 has_met_hub web
+eventually 60 test ! -e web/caught-up
 eventually 60 has hub none-left-when-stopped
 fc shop submit --to "$(page hub)" >out 2>&1
 has hub without-a-hub

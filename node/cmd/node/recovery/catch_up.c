@@ -66,13 +66,25 @@ static bool has_node(const struct fc_catch_up *run, enum fc_survey_state state)
     return false;
 }
 
+/* A node can still fail to start after it has answered, because it opens its control socket before
+ * its HTTP port. */
+static void report_if_started(const struct fc_cli *cli, struct fc_catch_up *run)
+{
+    if (run->child > 0) {
+        fc_child_node_stop(&run->child);
+        fc_child_node_report_exit(cli, "has stopped");
+    }
+}
+
 enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
                               const struct fc_owners *owners, uint64_t wait_ms)
 {
     struct fc_client *client = nullptr;
     struct fc_message_status node_status = {};
-    if (fc_client_open(cli, &client) != FC_OK)
+    if (fc_client_open(cli, &client) != FC_OK) {
+        report_if_started(cli, run);
         return cli->status;
+    }
 
     /* The timeout is measured from one of two times:
      *
@@ -121,12 +133,8 @@ enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
     if (err != FC_OK)
         status = fc_client_fail(cli, client, err, "the node stopped while catching up");
     fc_client_close(client);
-    /* A node can still fail to start after it has answered, because it opens its control socket
-     * before its HTTP port. */
-    if (err != FC_OK && run->child > 0) {
-        fc_child_node_stop(&run->child);
-        fc_child_node_report_exit(cli, "has stopped");
-    }
+    if (err != FC_OK)
+        report_if_started(cli, run);
     return status;
 }
 
