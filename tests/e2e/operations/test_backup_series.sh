@@ -81,6 +81,7 @@ mkfifo hub/bootstrap.json # the backup waits when it comes to this file
 PID["backup"]=$!
 eventually 60 test -s plain/incomplete
 kill_hard backup
+touch plain/fedcat.yaml.Zq3xK9 plain/node.json.b7TTa0 # as if it had been killed while it wrote these
 mv bootstrap.json hub
 start hub
 cp -a plain series/fedcat-2020-01-05T000000Z

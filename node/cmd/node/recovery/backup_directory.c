@@ -133,14 +133,31 @@ enum fc_err fc_backup_complete(const char *path)
     return fc_file_sync_directory(path);
 }
 
+/* A writer that is killed leaves the file that it was writing under a temporary name
+ * (store/util/os/file.h). */
+static enum fc_err remove_drafts(const char *path)
+{
+    static const char *const patterns[] = {"fedcat.yaml.??????", "bootstrap.json.??????",
+                                           "node.json.??????"};
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < sizeof patterns / sizeof patterns[0] && err == FC_OK; i++) {
+        struct fc_directory drafts = {};
+        err = fc_directory_list_if_any(path, patterns[i], &drafts);
+        for (size_t j = 0; j < drafts.count && err == FC_OK; j++)
+            err = fc_file_remove(drafts.entries[j].path);
+        fc_directory_finish(&drafts);
+    }
+    return err;
+}
+
 /* The backup is marked as incomplete first, so that an interrupted removal leaves nothing that
  * looks complete. If that fails, as on a full disk, the removal still proceeds. */
 enum fc_err fc_backup_remove(const char *path, const struct fc_key *node_key)
 {
     static const char *const names[] = {"store",          "sources",   "fedcat.yaml",
                                         "bootstrap.json", "node.json", marker};
+    enum fc_err err = fc_backup_is_incomplete(path) ? remove_drafts(path) : FC_OK;
     const int lock = mark_incomplete(path, node_key);
-    enum fc_err err = FC_OK;
     for (size_t i = 0; i < sizeof names / sizeof names[0] && err == FC_OK; i++)
         err = remove_child(path, names[i]);
     if (lock >= 0)
