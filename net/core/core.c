@@ -238,6 +238,10 @@ static void on_event(struct fc_core *core, const struct fc_event *event)
             fc_probe_heard(core, session);
         fc_dispatch_message(core, event);
         break;
+    case FC_EVENT_PROGRESS:
+        if (session)
+            fc_probe_heard(core, session);
+        break;
     case FC_EVENT_WRITABLE:
         if (session)
             fc_session_writable(core, session);

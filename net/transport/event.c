@@ -18,12 +18,9 @@ static size_t wire_bytes(size_t len)
     return boxed + (boxed > UINT8_MAX ? LONG_HEADER_BYTES : SHORT_HEADER_BYTES);
 }
 
-/* Queues an event, unless the caller has closed the link. */
-void fc_transport_push(struct fc_transport *transport, enum fc_event_kind kind,
-                       const struct fc_transport_link *link)
+static struct fc_event *queue_event(struct fc_transport *transport, enum fc_event_kind kind,
+                                    const struct fc_transport_link *link)
 {
-    if (link->leaving)
-        return;
     assert(transport->event_count < transport->event_cap);
     struct fc_event *event =
         &transport
@@ -33,6 +30,28 @@ void fc_transport_push(struct fc_transport *transport, enum fc_event_kind kind,
                                .key = link->key,
                                .inbound = link->inbound,
                                .refused = link->refused};
+    return event;
+}
+
+/* Queues an event, unless the caller has closed the link. */
+void fc_transport_push(struct fc_transport *transport, enum fc_event_kind kind,
+                       const struct fc_transport_link *link)
+{
+    if (!link->leaving)
+        queue_event(transport, kind, link);
+}
+
+/* The rest of the queue is kept for events that must not be lost. */
+void fc_transport_push_progress(struct fc_transport *transport)
+{
+    for (uint32_t i = 0; i < transport->cap && transport->event_count < transport->cap; i++) {
+        const struct fc_transport_link *link = &transport->links[i];
+        if (link->id == 0 || !link->up || link->leaving)
+            continue;
+        const uint64_t unread_bytes = fc_intake_take_progress(transport->intake, link->watched);
+        if (unread_bytes != 0)
+            queue_event(transport, FC_EVENT_PROGRESS, link)->unread_bytes = unread_bytes;
+    }
 }
 
 /* Allocates a message, or returns NULL. */

@@ -24,6 +24,7 @@ enum {
      * whose key it has admitted. */
     SENT_BEFORE_READY_BYTES = 256,
     EVENTS_PER_CHECK = 2048,
+    PROGRESS_BYTES_MIN = 1024, /* a smaller backlog is only the handshake, which nobody reads */
 };
 
 struct connection {
@@ -31,6 +32,7 @@ struct connection {
     struct fc_far_end far;
     /* bytes that the owner has read, and the backlog at the last check */
     uint64_t consumed, unread;
+    uint64_t reported; /* all that had arrived when progress was last taken */
     bool authenticated;
 };
 
@@ -336,6 +338,20 @@ bool fc_intake_consumed(struct fc_intake *intake, uint32_t number, size_t bytes)
     bool crowded = conn->unread > intake->bounds.crowded;
     pthread_mutex_unlock(&intake->lock);
     return crowded;
+}
+
+uint64_t fc_intake_take_progress(struct fc_intake *intake, uint32_t number)
+{
+    if (number == 0)
+        return 0;
+    pthread_mutex_lock(&intake->lock);
+    struct connection *conn = &intake->list[number - 1];
+    const uint64_t arrived = conn->consumed + conn->unread;
+    const bool has_grown = conn->unread >= PROGRESS_BYTES_MIN && arrived > conn->reported;
+    const uint64_t unread = has_grown ? conn->unread : 0;
+    conn->reported = arrived;
+    pthread_mutex_unlock(&intake->lock);
+    return unread;
 }
 
 bool fc_intake_is_send_queue_empty(struct fc_intake *intake, uint32_t number)

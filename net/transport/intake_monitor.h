@@ -65,6 +65,10 @@ void fc_intake_leave(struct fc_intake *intake, uint32_t number);
 /* Records that a message of this size was read. Returns whether the backlog is above `crowded`. */
 bool fc_intake_consumed(struct fc_intake *intake, uint32_t number, size_t bytes);
 
+/* Returns the backlog if it has grown since the last call, and otherwise 0. ZeroMQ hands over only
+ * whole messages, so nothing else shows that a long one is arriving. */
+uint64_t fc_intake_take_progress(struct fc_intake *intake, uint32_t number);
+
 /* Whether the send queue is empty: the link has spare capacity. */
 bool fc_intake_is_send_queue_empty(struct fc_intake *intake, uint32_t number);
 

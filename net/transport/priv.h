@@ -81,6 +81,8 @@ struct fc_transport {
 /* net/transport/event.c */
 void fc_transport_push(struct fc_transport *t, enum fc_event_kind kind,
                        const struct fc_transport_link *link);
+/* Queues PROGRESS for each link on which more of a long message has arrived. At each tick. */
+void fc_transport_push_progress(struct fc_transport *t);
 /* NULL: no memory. Given back, or handed out until fc_transport_release. */
 struct fc_transport_message *fc_transport_message_take(struct fc_transport *t);
 void fc_transport_message_give(struct fc_transport *t, struct fc_transport_message *message);

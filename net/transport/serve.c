@@ -228,6 +228,7 @@ static enum served serve(struct fc_transport *t, uint32_t source, struct fc_even
         (void)eventfd_read(t->wake_fd, &count);
         if (fc_transport_tick(t)) {
             fc_links_leave(t);
+            fc_transport_push_progress(t);
             fc_conns_shut_silent(&t->conns, t->now_ms, SILENT_TIMES * t->handshake_ms);
         }
         fc_links_flush(t);

@@ -54,9 +54,9 @@ uint32_t fc_transport_fds(const struct fc_transport *transport, int *fds, uint32
 /* Whether something may be waiting although no descriptor will fire (ZeroMQ's are edge-triggered).
  */
 bool fc_transport_pending(struct fc_transport *transport);
-/* The next event: LINK_UP, LINK_DOWN, DIAL_FAILED, MESSAGE, WRITABLE. Its bytes are valid until the
- * transport is told to forget them with fc_transport_release. False: nothing now. The times of
- * the event are the caller's to fill in. */
+/* The next event: LINK_UP, LINK_DOWN, DIAL_FAILED, MESSAGE, PROGRESS, WRITABLE. Its bytes are valid
+ * until the transport is told to forget them with fc_transport_release. False: nothing now. The
+ * times of the event are the caller's to fill in. */
 bool fc_transport_next(struct fc_transport *transport, struct fc_event *event);
 void fc_transport_release(struct fc_transport *transport); /* all messages handed out so far */
 /* Members may have changed: closes links of those that are no longer admitted; LINK_DOWN follows

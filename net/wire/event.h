@@ -13,6 +13,7 @@ enum fc_event_kind {
     FC_EVENT_LINK_DOWN,   /* link */
     FC_EVENT_DIAL_FAILED, /* key: an outgoing connection failed */
     FC_EVENT_MESSAGE,     /* link, bytes: borrowed for the step */
+    FC_EVENT_PROGRESS,    /* link, unread_bytes: more of a long message has arrived */
     FC_EVENT_WRITABLE,    /* link: it accepts messages again after an FC_EVENT_BLOCKED */
     FC_EVENT_BLOCKED, /* link, bytes: this message could not be sent. Return every refused message,
                          in order: the core keeps them until FC_EVENT_WRITABLE */
@@ -29,6 +30,7 @@ struct fc_event {
     bool inbound;
     bool refused; /* DIAL_FAILED: the peer answered, but does not admit this node's key */
     struct fc_span bytes;
+    uint64_t unread_bytes; /* PROGRESS: what has arrived, and has not been in a MESSAGE yet */
     bool crowded; /* MESSAGE: much more input from this peer is waiting */
     bool clear;   /* MESSAGE: the send queue to this peer is empty */
 };

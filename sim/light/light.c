@@ -270,6 +270,7 @@ static void happen(void *ctx, const struct fc_network_news *news)
     case FC_NEWS_DIAL_FAILED:
         fc_light_peer_failed(node, news);
         break;
+    case FC_NEWS_PROGRESS:
     case FC_NEWS_WRITABLE:
         break;
     case FC_NEWS_TIMER:

@@ -122,6 +122,43 @@ static uint64_t duration_us(const struct fc_network *network, const struct fc_ha
     return transmission_ns(message->size, bps) / 1000;
 }
 
+/* Queues the events that tell a node how much of a message has arrived, for a message that arrives
+ * between these times. They come before the message, which keeps the link's record in use. */
+static void schedule_progress(struct fc_network *network, const struct fc_happening *message,
+                              uint64_t first_bit_us, uint64_t last_bit_us)
+{
+    enum { INTERVAL_US = 200000, STEP_BYTES_MIN = 1024 }; /* as in net/transport */
+    const uint64_t length_us = last_bit_us > first_bit_us ? last_bit_us - first_bit_us : 0;
+    uint64_t steps = length_us / INTERVAL_US;
+    if (steps > message->size / STEP_BYTES_MIN)
+        steps = message->size / STEP_BYTES_MIN;
+    for (uint64_t step = 1; network->config.tells_progress && step <= steps; step++) {
+        const uint64_t at_us = first_bit_us + (length_us / (steps + 1) * step);
+        if (at_us < network->now_us)
+            continue;
+        fc_network_put(network, &(struct fc_happening){
+                                    .at_us = at_us,
+                                    .kind = FC_HAPPENS_PROGRESS,
+                                    .flags = message->flags & FC_HAPPENS_AT_END,
+                                    .node = message->node,
+                                    .link = message->link,
+                                    .size = (uint32_t)(message->size * step / (steps + 1))});
+    }
+}
+
+void fc_network_on_progress(struct fc_network *network, const struct fc_happening *at)
+{
+    const struct fc_network_end *ends = network->links[at->link].end;
+    const int end = at->flags & FC_HAPPENS_AT_END;
+    if (ends[0].cut || ends[0].silent || !ends[end].open)
+        return;
+    fc_network_tell(network, &(struct fc_network_news){.kind = FC_NEWS_PROGRESS,
+                                                       .node = at->node,
+                                                       .link = at->link + 1,
+                                                       .peer = ends[1 - end].node,
+                                                       .size = at->size});
+}
+
 /* Queues the event for a message's arrival, and returns when its last bit arrives. That is
  * `last_bit_us`, unless the message must be delayed: the event never comes before `not_before_us`,
  * so that the messages on a link keep their order.
@@ -142,6 +179,11 @@ uint64_t fc_network_schedule(struct fc_network *network, struct fc_happening *me
     if (not_before_us < network->now_us)
         not_before_us = network->now_us;
     message->at_us = first_bit_us > not_before_us ? first_bit_us : not_before_us;
+    if (network->config.tells_progress && !(message->flags & FC_HAPPENS_FIRST_BIT)) {
+        const uint64_t takes_us = duration_us(network, message);
+        schedule_progress(network, message, last_bit_us > takes_us ? last_bit_us - takes_us : 0,
+                          last_bit_us);
+    }
     fc_network_put(network, message);
     return message->at_us + length_us;
 }
@@ -153,10 +195,13 @@ void fc_network_enter_downlink(struct fc_network *network, struct fc_network_rec
                                struct fc_happening *message)
 {
     uint64_t sent_us = network->now_us + duration_us(network, message);
+    const uint64_t free_us = ceil_us(receiver->down_free_ns);
     uint64_t passed_us = ceil_us(occupy_line(&receiver->down_free_ns, network->now_us * 1000,
                                              message->size, receiver->down_bps));
     message->flags &= (uint16_t)~FC_HAPPENS_FIRST_BIT;
     message->at_us = passed_us > sent_us ? passed_us : sent_us;
+    schedule_progress(network, message, free_us > network->now_us ? free_us : network->now_us,
+                      message->at_us);
     fc_network_put(network, message);
 }
 

@@ -274,6 +274,9 @@ static void happen(struct fc_network *network, const struct fc_happening *at)
         free(backlog.held);
         break;
 }
+    case FC_HAPPENS_PROGRESS:
+        fc_network_on_progress(network, at);
+        break;
     case FC_HAPPENS_ALARM:
         fc_network_tell(network, &(struct fc_network_news){
                                      .kind = FC_NEWS_ALARM, .node = at->node, .tag = at->number});

@@ -35,6 +35,7 @@ enum {
 
 enum fc_news_kind {
     FC_NEWS_MESSAGE,     /* link, peer; bytes or tag, as it was sent */
+    FC_NEWS_PROGRESS,    /* link, peer, size: so much of a long message has arrived */
     FC_NEWS_UP,          /* link, peer, inbound; the dialled end hears first, half a round trip on,
                             the dialler after a whole one */
     FC_NEWS_DOWN,        /* link, peer; after all that was sent before it was closed. Nothing more
@@ -81,6 +82,7 @@ struct fc_network_config {
     uint64_t access_bps;        /* of each node's own line out; 0: any */
     uint32_t loss_ppm, duplicate_ppm, reorder_ppm; /* of messages */
     uint32_t queue_max; /* messages under way on a link, each way, before it is blocked; 0: any */
+    bool tells_progress; /* with FC_NEWS_PROGRESS, as net/transport does */
     void (*happen)(void *ctx, const struct fc_network_news *news);
     /* News of the node comes soon, perhaps: what it will touch may be fetched into the cache, in
      * steps 0, 1 and 2, each for what the one before has led to. NULL: of no interest. */

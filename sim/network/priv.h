@@ -99,9 +99,10 @@ enum fc_network_kind { /* of happenings */
                        FC_HAPPENS_DOWN,
                        FC_HAPPENS_UNREACHED, /* link: the peer; size: the dialler's life */
                        FC_HAPPENS_VERIFIED,  /* the first message in the node's inbox */
-                       FC_HAPPENS_ALARM,     /* this and the next happen to frozen nodes too */
+                       FC_HAPPENS_ALARM,     /* this and the rest happen to frozen nodes too */
                        FC_HAPPENS_RESEND,    /* over a silent link */
                        FC_HAPPENS_TIMEOUT,   /* an end gives a silent link up */
+                       FC_HAPPENS_PROGRESS,  /* size: so much of a message has arrived */
 };
 enum {                           /* flags */
        FC_HAPPENS_AT_END = 1,    /* which end */
@@ -177,6 +178,7 @@ uint64_t fc_network_schedule(struct fc_network *network, struct fc_happening *me
 /* Schedules a message, whose first bit arrives now, for when it has passed the downlink. */
 void fc_network_enter_downlink(struct fc_network *network, struct fc_network_receiver *receiver,
                                struct fc_happening *message);
+void fc_network_on_progress(struct fc_network *network, const struct fc_happening *at);
 /* A later time to look again at messages that wait at a node; 0: messages never wait there. */
 uint64_t fc_network_busy_until_us(const struct fc_network *network, uint32_t node);
 void fc_network_free_receiver(struct fc_network_receiver *receiver); /* NULL is fine */

@@ -61,6 +61,7 @@ static enum fc_err make_network(struct fc_world *world)
     config.ctx = world;
     if (config.latency_us)
         config.latency_us = latency;
+    config.tells_progress = true;
     config.happen = happen;
     config.soon = NULL;
     config.needs_verifying = world_needs_verifying;
@@ -165,6 +166,10 @@ static void happen(void *ctx, const struct fc_network_news *news)
     case FC_NEWS_MESSAGE:
         on_message(world, news);
         return;
+    case FC_NEWS_PROGRESS:
+        event.kind = FC_EVENT_PROGRESS;
+        event.unread_bytes = news->size;
+        break;
     case FC_NEWS_UP:
         event.kind = FC_EVENT_LINK_UP;
         fc_trace_event(world, news->node, news->peer, 2, (struct fc_span){0});
