@@ -18,7 +18,9 @@
 #include "net/exchange/sync.h"
 #include "net/exchange/want.h"
 #include "net/exchange/witness.h"
+#include "net/session/backlog.h"
 #include "net/session/cursor.h"
+#include "net/session/line.h"
 #include "net/session/listed_peers.h"
 #include "net/session/peer.h"
 #include "net/session/session.h"
@@ -41,6 +43,7 @@ static void on_session_closed(struct fc_core *core, struct fc_session *session, 
         peer->cursor_index = fc_pending_cursor(session);
     }
     fc_catchup_closed(core, session);
+    fc_backlog_closed(core, session);
     fc_serve_large_end_turn(core, session);
     fc_branch_check_closed(core, session);
     fc_want_closed(core, session);
@@ -117,7 +120,7 @@ enum fc_err fc_core_create(const struct fc_core_config *config, struct fc_core *
     fc_rng_init(&core->rng, config->seed);
     core->next_id = 1;
     core->catchup_at_us = core->pending_at_us = FC_NEVER;
-    core->stall_at_us = core->turns.retry_at_us = FC_NEVER;
+    core->stall_at_us = core->review_at_us = core->turns.retry_at_us = FC_NEVER;
     core->membership_changed = true; /* the first step looks at it */
     core->tidy_due = true;
     core->want_due = true;
@@ -166,7 +169,7 @@ void fc_core_destroy(struct fc_core *core)
     free(core->peers);
     free(core->peer_heads);
     free(core->relayed);
-    free(core->loads);
+    fc_catchup_table_finish(core);
     free(core->paused);
     free(core->backoffs);
     free(core->space.waiting);
@@ -211,6 +214,10 @@ static void on_event(struct fc_core *core, const struct fc_event *event)
     struct fc_peer *peer;
     if (session)
         fc_session_wake(session);
+    if (session && (event->kind == FC_EVENT_MESSAGE || event->kind == FC_EVENT_PROGRESS)) {
+        fc_ping_heard(core, session);
+        fc_probe_heard(core, session);
+    }
     switch (event->kind) {
     case FC_EVENT_TICK:
         fc_catchup_settle(core);
@@ -234,13 +241,13 @@ static void on_event(struct fc_core *core, const struct fc_event *event)
         }
         break;
     case FC_EVENT_MESSAGE:
-        if (session)
-            fc_probe_heard(core, session);
         fc_dispatch_message(core, event);
         break;
     case FC_EVENT_PROGRESS:
-        if (session)
-            fc_probe_heard(core, session);
+        if (session) {
+            fc_line_note_progress(core, session, event->unread_bytes);
+            fc_catchup_heard(core, session);
+        }
         break;
     case FC_EVENT_WRITABLE:
         if (session)
@@ -287,9 +294,10 @@ static void run_sessions(struct fc_core *core)
          session = fc_sessions_next_awake(core, session->place + 1)) {
         bool greeting =
             session->state == FC_SESSION_GREETING || session->state == FC_SESSION_CHARTERS;
-        if (greeting && core->now_us >= session->greeting_until_us)
+        if (greeting && fc_line_times_out(core, session->heard_us, &session->greeting_until_us))
             fc_session_close(core, session, FC_GOODBYE_SILENT, "no hello in time");
-        else if (session->unproven && core->now_us >= session->greeting_until_us)
+        else if (session->unproven &&
+                 fc_line_times_out(core, session->opened_us, &session->greeting_until_us))
             fc_session_close(core, session, FC_GOODBYE_MEMBER, "not a node of a member");
         else
             fc_ping_run(core, session);
@@ -317,6 +325,10 @@ static void run(struct fc_core *core)
 {
     for (int rounds = 0; core->membership_changed && core->err == FC_OK && rounds < 8; rounds++)
         on_membership(core);
+    if (core->now_us >= core->review_at_us) {
+        core->review_at_us = FC_NEVER;
+        core->catchup_due = true;
+    }
     fc_clock_exchange_run(core);
     fc_retry_due(core);
     fc_witness_run(core);
@@ -349,8 +361,9 @@ static uint64_t find_deadline_us(struct fc_core *core)
     at_us = fc_earlier(at_us, core->spread_ops->deadline_us(core->spread));
     at_us = fc_earlier(at_us, fc_sessions_schedule(core));
     for (uint32_t i = 0; i < core->load_count; i++)
-        if (core->loads[i].used)
-            at_us = fc_earlier(at_us, core->loads[i].deadline_us);
+        if (core->loads[i]->used)
+            at_us = fc_earlier(at_us, core->loads[i]->deadline_us);
+    at_us = fc_earlier(at_us, core->review_at_us);
     at_us = fc_earlier(at_us, core->stall_at_us);
     at_us = fc_earlier(at_us, core->turns.retry_at_us);
     at_us = fc_earlier(at_us, fc_paused_deadline_us(core));

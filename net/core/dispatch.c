@@ -10,6 +10,7 @@
 #include "net/exchange/serve.h"
 #include "net/exchange/sync.h"
 #include "net/exchange/want.h"
+#include "net/session/line.h"
 
 /* Closes the session and returns false if the peer has been sent too many response bytes in the
  * current batch. A batch is a series of events that the core handles in one store transaction. Its
@@ -194,6 +195,27 @@ static bool acknowledges_blocks(const struct fc_session *session, const struct f
            (message->kind == FC_WIRE_FEED && session->bytes_out >= FC_BLOCK_BYTES);
 }
 
+/* A link counts as fast (`wide`) if its send queue is empty (`clear`) when the peer acknowledges
+ * blocks, and it has carried a mebibyte within a second. The empty queue alone shows nothing,
+ * because a peer asks for no more than its line takes. */
+static void measure_link(const struct fc_core *core, struct fc_session *session, bool is_clear)
+{
+    enum { SAMPLE_BYTES = 1024 * 1024 };
+    const bool has_carried_sample = session->bytes_out - session->paced_bytes >= SAMPLE_BYTES;
+    const bool is_in_time = core->now_us - session->paced_us < FC_SECOND_US;
+    session->wide = is_clear && is_in_time && (has_carried_sample || session->wide);
+    if (has_carried_sample || !is_in_time) {
+        session->paced_us = core->now_us;
+        session->paced_bytes = session->bytes_out;
+    }
+}
+
+static bool is_bulk(enum fc_wire_kind kind)
+{
+    return kind == FC_WIRE_PAGE || kind == FC_WIRE_SKETCH || kind == FC_WIRE_RECORDS ||
+           kind == FC_WIRE_BLOCK || kind == FC_WIRE_NODES || kind == FC_WIRE_CONTENTS;
+}
+
 /* An unproven peer is a bootstrap peer that is not yet known to be a member (unproven.c). It may
  * send data, which is checked as usual, but no requests. Any kind of message that is not listed
  * here counts as a request. */
@@ -250,12 +272,11 @@ void fc_dispatch_message(struct fc_core *core, const struct fc_event *event)
         return;
 
     enum fc_err err = fc_wire_decode(event->bytes, &message);
+    fc_line_note_message(core, session, event->bytes.len, err == FC_OK && is_bulk(message.kind));
     if (err == FC_OK && drop_push_if_overloaded(session, event, &message))
         return;
-    /* If the send queue is empty (`clear`) when the peer acknowledges blocks, the link counts as
-     * fast (`wide`). */
     if (err == FC_OK && acknowledges_blocks(session, &message))
-        session->wide = event->clear;
+        measure_link(core, session, event->clear);
     if (err == FC_OK && is_denied_to_unproven(session, message.kind))
         postpone(core, session, message.kind, event->bytes);
     else if (err == FC_OK)

@@ -109,7 +109,7 @@ static bool host_announce(void *ctx, const struct fc_key *key, struct fc_span by
         return false;
     struct fc_wire message = {.kind = FC_WIRE_ANNOUNCE, .announce = {.bytes = bytes}};
     struct fc_wire_mark mark = {core->seen_epoch, session->told, core->seen_index};
-    if (mark.index < mark.prev || !last)
+    if (mark.index < mark.prev || !last || session->is_muted)
         mark.index = mark.prev;
     if (session->blocked || core->effects->bytes > FC_EFFECTS_BYTES_MAX) {
         give_up(core, session);

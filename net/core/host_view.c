@@ -5,6 +5,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "net/session/line.h"
 #include "net/session/peer.h"
 #include "net/session/session.h"
 #include "net/view/ledger.h"
@@ -107,6 +108,16 @@ static bool host_has_synced(void *ctx, const struct fc_key *key)
     return session && !session->first_sync;
 }
 
+/* The view asks only a few peers at a time, so one that keeps the line busy must not hold its place
+ * for long. */
+static bool host_may_be_queued(void *ctx, const struct fc_key *key)
+{
+    const struct fc_core *core = ctx;
+    const struct fc_session *session = fc_session_of(ctx, key);
+    return session && core->now_us - session->opened_us < FC_ANSWER_US &&
+           fc_line_excuses(core, session->opened_us);
+}
+
 static void host_send_view(void *ctx, const struct fc_key *key, struct fc_span bytes)
 {
     struct fc_session *session = fc_session_of(ctx, key);
@@ -160,6 +171,7 @@ struct fc_view_host fc_host_view(struct fc_core *core)
                                  .round_trip_us = fc_host_round_trip_us,
                                  .punish = fc_host_punish,
                                  .has_synced = host_has_synced,
+                                 .may_be_queued = host_may_be_queued,
                                  .random = fc_host_random,
                                  .limit = host_limit,
                                  .named = fc_named_hubs_resolve,

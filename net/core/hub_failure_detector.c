@@ -1,6 +1,7 @@
 #include "net/core/hub_failure_detector.h"
 
 #include "net/core/ping.h"
+#include "net/session/line.h"
 #include "net/session/peer.h"
 
 bool fc_probe_dials_only(const struct fc_core *core, const struct fc_key *key)
@@ -34,7 +35,8 @@ static uint32_t recent_timeouts(const struct fc_core *core, const struct fc_peer
  * that uses up only one wait, so it reads what has arrived before it gives up. */
 void fc_probe_run(struct fc_core *core, struct fc_session *session)
 {
-    if (session->state != FC_SESSION_OPEN || core->now_us < session->probe_at_us)
+    if (session->state != FC_SESSION_OPEN ||
+        !fc_line_times_out(core, session->heard_us, &session->probe_at_us))
         return;
     uint32_t timeouts = recent_timeouts(core, session->peer);
     if (session->probe_waits == FC_PROBE_WAITS) {

@@ -19,7 +19,7 @@ enum {
 /* Whether the ledger lists the node without an endpoint. */
 bool fc_probe_dials_only(const struct fc_core *core, const struct fc_key *key);
 
-/* Restarts the timer. Call it for every message that arrives on the link. */
+/* Restarts the timer. Call it when anything arrives on the link. */
 void fc_probe_heard(struct fc_core *core, struct fc_session *session);
 
 /* Sends the ping or closes the link, if that is due. */

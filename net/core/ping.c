@@ -1,6 +1,7 @@
 #include "net/core/ping.h"
 
 #include "net/session/cursor.h"
+#include "net/session/line.h"
 
 /* Everything above `told` up to the log's end is with the peer, or is still to be announced: else
  * `told` would be higher. */
@@ -10,7 +11,7 @@ static struct fc_wire_mark next_mark(struct fc_core *core, struct fc_session *se
     struct fc_wire_mark mark = {own.epoch, session->told, own.index};
     if (mark.prev > mark.index) /* a new epoch began */
         mark.prev = mark.index;
-    if (session->deferred)
+    if (fc_session_holds_marks(session))
         mark.index = mark.prev;
     session->told = mark.index;
     session->hole = false;
@@ -32,7 +33,8 @@ void fc_ping_run(struct fc_core *core, struct fc_session *session)
     if (!session->hole && core->now_us < session->ping_at_us)
         return;
     bool due = core->now_us >= session->ping_at_us;
-    if (due && session->ping_under_way && ++session->pings_lost >= FC_PINGS_LOST_MAX) {
+    if (due && session->ping_under_way && ++session->pings_lost >= FC_PINGS_LOST_MAX &&
+        !fc_line_excuses(core, session->heard_us)) {
         fc_session_close(core, session, FC_GOODBYE_SILENT, "no answer to three pings");
         return;
     }
@@ -44,6 +46,12 @@ void fc_ping_run(struct fc_core *core, struct fc_session *session)
         session->ping_under_way = true;
     }
     send(core, session, FC_WIRE_PING, session->ping_nonce);
+}
+
+void fc_ping_heard(const struct fc_core *core, struct fc_session *session)
+{
+    session->heard_us = core->now_us;
+    session->pings_lost = 0;
 }
 
 void fc_ping_probe(struct fc_core *core, struct fc_session *session)
@@ -72,7 +80,7 @@ void fc_ping_pong(struct fc_core *core, struct fc_session *session, const struct
             sample_us = 1;
         session->round_trip_us = smooth(session->round_trip_us, sample_us);
         session->ping_under_way = false;
-        session->pings_lost = 0;
     }
+    fc_line_note_pong(core, session, pong->nonce);
     fc_cursor_mark(core, session, &pong->mark);
 }

@@ -11,6 +11,10 @@ enum { FC_PINGS_LOST_MAX = 3 };
 /* Sends a ping if one is due, or closes the session after FC_PINGS_LOST_MAX unanswered ones. */
 void fc_ping_run(struct fc_core *core, struct fc_session *session);
 
+/* Call this when anything arrives on the link. It proves that the peer is alive, while its answer
+ * to a ping may be queued behind its data. */
+void fc_ping_heard(const struct fc_core *core, struct fc_session *session);
+
 /* Sends an extra ping, which repeats the last nonce and does not affect the schedule of regular
  * pings. */
 void fc_ping_probe(struct fc_core *core, struct fc_session *session);

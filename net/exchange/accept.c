@@ -6,6 +6,7 @@
 #include "net/exchange/findings.h"
 #include "net/exchange/forks.h"
 #include "net/exchange/want.h"
+#include "net/session/backlog.h"
 #include "net/session/declined.h"
 
 struct judged_head {
@@ -14,6 +15,7 @@ struct judged_head {
     struct fc_head head;
     enum fc_err verdict; /* see fc_replica_judge */
     struct fc_key key;   /* under which its signature must verify */
+    bool is_verified;    /* its signature has been found to be its signer's before */
 };
 
 /* What the record and those it names show by themselves. An honest peer refuses it as well, so
@@ -68,8 +70,9 @@ static bool check_signatures(struct fc_core *core, struct judged_head *list, uin
         }
         fc_record_signature(&list[i].record, 0, &signature);
         valid = valid && fc_key_eq(&signature.signer, &list[i].key);
-        jobs[job_count++] =
-            (struct fc_verify_job){list[i].key, list[i].record.hash, signature.sig, false};
+        if (!list[i].is_verified)
+            jobs[job_count++] =
+                (struct fc_verify_job){list[i].key, list[i].record.hash, signature.sig, false};
     }
     if (valid && job_count != 0)
         core->config.verifier.verify(core->config.verifier.ctx, jobs, job_count);
@@ -159,10 +162,10 @@ static bool accept_head(struct fc_core *core, const struct fc_pending_source *fr
     return settle_all(core, from, &line, 1);
 }
 
-enum fc_err fc_accept_judge(struct fc_core *core, struct fc_span bytes, struct fc_record *record,
-                            struct fc_head *head)
+enum fc_err fc_accept_judge(struct fc_core *core, struct fc_span bytes, struct fc_span verified,
+                            struct fc_record *record, struct fc_head *head)
 {
-    struct judged_head line = {0};
+    struct judged_head line = {.is_verified = fc_span_eq(bytes, verified)};
     enum fc_err err = parse_head(bytes, &line);
     if (err != FC_OK)
         return err;
@@ -216,6 +219,12 @@ bool fc_accept_record(struct fc_core *core, const struct fc_pending_source *from
     return from->session->state != FC_SESSION_CLOSED;
 }
 
+/* Rises by one with each record that is new, whether it is stored or has to wait. */
+static uint64_t count_known(const struct fc_core *core, const struct fc_session *session)
+{
+    return fc_replica_arrival_mark(core->config.replica).index + session->pending_count;
+}
+
 bool fc_accept_records(struct fc_core *core, struct fc_session *session, const uint64_t *indexes,
                        const struct fc_span *records, uint32_t count)
 {
@@ -227,9 +236,12 @@ bool fc_accept_records(struct fc_core *core, struct fc_session *session, const u
         core->err = FC_E_NOMEM;
         return false;
     }
+    const uint64_t known_before = count_known(core, session);
+    uint64_t bytes = 0;
     session->no_room = false;
     for (uint32_t i = 0; i < count && open && core->err == FC_OK; i++) {
         struct judged_head *line = &heads[head_count];
+        bytes += records[i].len;
         line->index = indexes[i];
         if (fc_record_parse(records[i], &line->record) == FC_OK &&
             line->record.type == FC_RECORD_HEAD &&
@@ -243,6 +255,10 @@ bool fc_accept_records(struct fc_core *core, struct fc_session *session, const u
             judge(core, &heads[i]);
         open = settle_all(core, &from, heads, head_count);
     }
+    const uint64_t known = count_known(core, session);
+    if (open && count != 0 && known > known_before)
+        fc_backlog_note_records(core, session,
+                                bytes * fc_earlier(known - known_before, count) / count);
     session->sync.again = session->sync.again || session->no_room;
     free(heads);
     return open && core->err == FC_OK;

@@ -25,8 +25,11 @@ bool fc_accept_delta(struct fc_core *core, const struct fc_pending_source *from,
 
 /* Parses the head in `bytes` into `record` and `head`, and validates it without storing it. Returns
  * FC_OK if it is valid, or FC_E_GAP if it is valid but does not directly follow the stored head. In
- * both cases the feed can be caught up to it. Any other result says why it cannot. */
-enum fc_err fc_accept_judge(struct fc_core *core, struct fc_span bytes, struct fc_record *record,
-                            struct fc_head *head);
+ * both cases the feed can be caught up to it. Any other result says why it cannot.
+ *
+ * `verified` is a head whose signature has been verified. If `bytes` are the same, it remains to be
+ * checked only that the signer's key is still the feed's. */
+enum fc_err fc_accept_judge(struct fc_core *core, struct fc_span bytes, struct fc_span verified,
+                            struct fc_record *record, struct fc_head *head);
 
 #endif

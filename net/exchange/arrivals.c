@@ -13,6 +13,7 @@
 #include "net/exchange/block_cache.h"
 #include "net/exchange/push.h"
 #include "net/exchange/witness.h"
+#include "net/session/backlog.h"
 #include "net/session/cursor.h"
 #include "net/session/declined.h"
 #include "store/core/record/rule.h"
@@ -108,6 +109,15 @@ static void offer_to_neighbours(struct fc_core *core, const struct fc_arrival *a
     }
 }
 
+/* Whether a backlog is being read, and every neighbour is ahead of this node. */
+static bool is_behind_all_neighbours(const struct fc_core *core)
+{
+    for (uint32_t i = 0; core->backlog.reader && i < core->session_count; i++)
+        if (core->sessions[i]->active && !fc_backlog_involves(core, core->sessions[i]))
+            return false;
+    return core->backlog.reader != nullptr;
+}
+
 /* Reports one new record to all parts of the core that depend on it, and offers it to the broadcast
  * module. There are three origins:
  * - `from` is NULL: the record was created on this node.
@@ -158,6 +168,8 @@ static void report_arrival(struct fc_core *core, const struct fc_pending_source 
     enum fc_spread_way way = pushed ? FC_SPREAD_PUSHED : FC_SPREAD_FETCHED;
     if (is_local)
         way = FC_SPREAD_OWN;
+    if (way == FC_SPREAD_FETCHED && is_behind_all_neighbours(core))
+        relayed = false;
     core->telling = arrival->index; /* read by the module's callbacks */
     if (relayed && is_offer)
         offer_to_neighbours(core, arrival, sender);
@@ -175,6 +187,11 @@ static void report_arrival(struct fc_core *core, const struct fc_pending_source 
         fc_pending_drop_news(core, session, &item); /* stop waiting for it, if it was announced */
         if ((session->pushed >= arrival->index && !show_gap_to_all) || session == sender)
             continue;
+        /* A peer that is ahead would only read back what it holds. */
+        if (way == FC_SPREAD_FETCHED && fc_backlog_involves(core, session)) {
+            session->is_muted = true;
+            continue;
+        }
         /* Make the range in the next message start after this record. The peer will see that it has
          * missed something, and ask for it. Setting `hole` sends a ping for that purpose. */
         session->told = arrival->index;

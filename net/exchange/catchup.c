@@ -7,37 +7,46 @@
 #include "net/exchange/accept.h"
 #include "net/exchange/arrivals.h"
 #include "net/exchange/best_head.h"
+#include "net/exchange/catchup_budget.h"
 #include "net/exchange/want.h"
+#include "net/session/backlog.h"
 #include "net/session/peer.h"
 #include "store/core/replica/load_saved.h"
 
-enum { RESTARTS_MAX = 4 }; /* of a walk, when the feed moves on meanwhile */
+enum {
+    RESTARTS_MAX = 4,                       /* of a walk, when the feed moves on meanwhile */
+    GATHERED_BYTES_MAX = 256 * 1024 * 1024, /* of all changes that are held in memory */
+};
 
 static struct fc_catchup *find(struct fc_core *core, const struct fc_session *session, uint64_t id)
 {
     for (uint32_t i = 0; i < core->load_count; i++)
-        if (core->loads[i].used && core->loads[i].session == session && core->loads[i].id == id)
-            return &core->loads[i];
+        if (core->loads[i]->session == session && core->loads[i]->id == id)
+            return core->loads[i];
     return NULL;
 }
 
-/* The peer is still sending, and need not. */
+/* The peer is still sending, and need not. It serves only so many feeds at once. */
 static void stop(struct fc_core *core, const struct fc_catchup *load)
 {
     struct fc_wire message = {.kind = FC_WIRE_MORE, .more = {.id = load->id}};
-    if (load->session->state == FC_SESSION_OPEN && load->stage != FC_STAGE_WALK)
+    if (load->session->state == FC_SESSION_OPEN && load->stage != FC_STAGE_WALK &&
+        load->stage != FC_STAGE_THROUGH)
         fc_session_send(core, load->session, &message);
 }
 
-static void end(struct fc_core *core, struct fc_catchup *load, bool stops)
+static void end(struct fc_core *core, struct fc_catchup *load)
 {
-    if (stops)
-        stop(core, load);
+    stop(core, load);
+    if (!load->used) /* its session could not take the message */
+        return;
     fc_paused_keep(core, load);
     fc_load_abort(load->load);
     fc_buf_finish(&load->head);
     free(load->queue);
-    memset(load, 0, sizeof *load);
+    load->used = false;
+    fc_budget_update(core, load);
+    fc_catchup_table_remove(core, load);
     core->catchup_due = true;
     core->tidy_due = true;
 }
@@ -49,7 +58,7 @@ void fc_catchup_failed(struct fc_core *core, struct fc_catchup *load, const char
                    why);
     load->session->peer->load_failed_us = core->now_us;
     fc_backoff_add(core, &load->participant);
-    end(core, load, true);
+    end(core, load);
 }
 
 void fc_catchup_move(struct fc_core *core, struct fc_catchup *load)
@@ -58,80 +67,40 @@ void fc_catchup_move(struct fc_core *core, struct fc_catchup *load)
                    fc_short_hash(&load->participant).text, fc_short_key(&load->session->key).text);
     load->session->peer->load_failed_us = core->now_us;
     fc_backoff_add_move(core, &load->participant);
-    end(core, load, true);
-}
-
-bool fc_catchup_is_slow(const struct fc_core *core, const struct fc_catchup *load,
-                        uint64_t after_us)
-{
-    uint64_t took_us = core->now_us - load->begun_us;
-    return took_us >= after_us && load->bytes_in < took_us / FC_SECOND_US * FC_SLOW_BYTES_PER_S;
+    end(core, load);
 }
 
 void fc_catchup_closed(struct fc_core *core, const struct fc_session *session)
 {
     for (uint32_t i = 0; i < core->load_count; i++) {
-        struct fc_catchup *load = &core->loads[i];
+        struct fc_catchup *load = core->loads[i];
         if (!load->used || load->session != session)
             continue;
-        if (fc_catchup_is_slow(core, load, FC_SECOND_US)) /* hanging up is no way around that */
+        if (fc_catchup_is_slow(core, load)) /* hanging up is no way around that */
             session->peer->load_failed_us = core->now_us;
-        end(core, load, false);
+        end(core, load);
     }
 }
 
 void fc_catchup_reset(struct fc_core *core)
 {
     for (uint32_t i = 0; i < core->load_count; i++)
-        if (core->loads[i].used)
-            end(core, &core->loads[i], false);
+        if (core->loads[i]->used)
+            end(core, core->loads[i]);
     fc_paused_expire(core, FC_NEVER);
 }
 
-/* The credit a load gets beyond what it has. Blocks come while a transaction takes those before
- * them, and wait unread; a link over which too much waits is ended. So of the loads from one peer
- * only one is wide, and another when that is through. Changes never are, so that the small deltas
- * behind them do not wait long. */
-static uint32_t widen(const struct fc_core *core, struct fc_catchup *load, bool whole)
+/* Before a question for blocks. Returns its credit. */
+static uint32_t expect(struct fc_core *core, struct fc_catchup *load, bool whole, bool rest)
 {
-    if (!core->config.batches || !whole)
-        return 0;
-    for (uint32_t i = 0; i < core->load_count; i++) {
-        const struct fc_catchup *any = &core->loads[i];
-        if (any->wide && any->session == load->session && any->stage != FC_STAGE_THROUGH)
-            return 0;
-    }
-    load->wide = true;
-    return FC_CREDIT_BATCHES - FC_CREDIT;
-}
-
-/* One more block of credit while the window holds less than a second's worth. Credit is returned
- * only after a commit, so a smaller window would leave a long link idle during slow commits. The
- * bound by time keeps other messages from waiting long behind blocks on a slow link. */
-static uint32_t grow_window(const struct fc_core *core, struct fc_catchup *load)
-{
-    uint64_t window = FC_CREDIT_BATCHES + load->extra_credit + 1;
-    uint64_t block_us = (core->now_us - load->begun_us) / load->blocks_in;
-    if (!load->wide || load->blocks_in < FC_CREDIT_BATCHES || window > FC_WINDOW_BLOCKS ||
-        window * block_us > FC_SECOND_US ||
-        window * (load->bytes_in / load->blocks_in) > FC_WINDOW_BYTES)
-        return 0;
-    load->extra_credit++;
-    return 1;
-}
-
-/* Before a question for blocks. */
-static void expect(struct fc_core *core, struct fc_catchup *load, bool whole, bool rest)
-{
-    load->wide = false;
-    load->extra_credit = 0;
     load->stage = FC_STAGE_ASKED;
     load->id = core->next_id++;
     load->whole = whole;
     load->rest = load->sound = rest;
     load->head_hash = (struct fc_hash){{0}};
     load->items_bytes = load->frames_bytes = 0;
-    load->deadline_us = core->now_us + fc_catchup_block_timeout_us(core, load);
+    fc_catchup_await_block(core, load);
+    return fc_budget_open(core, load);
 }
 
 static void ask(struct fc_core *core, struct fc_catchup *load, bool whole)
@@ -140,8 +109,7 @@ static void ask(struct fc_core *core, struct fc_catchup *load, bool whole)
     enum fc_err err = fc_replica_feed_kept(core->config.replica, &load->participant, &feed);
     if (fc_core_store_failed(core, err))
         return;
-    expect(core, load, whole, false);
-    uint32_t credit = FC_CREDIT + widen(core, load, whole || err != FC_OK);
+    uint32_t credit = expect(core, load, whole, false);
     struct fc_wire message = {.kind = FC_WIRE_FEED,
                               .feed = {.id = load->id,
                                        .participant = load->participant,
@@ -155,8 +123,7 @@ static void ask(struct fc_core *core, struct fc_catchup *load, bool whole)
 
 static void ask_rest(struct fc_core *core, struct fc_catchup *load)
 {
-    expect(core, load, true, true);
-    uint32_t credit = FC_CREDIT + widen(core, load, true);
+    uint32_t credit = expect(core, load, true, true);
     struct fc_wire message = {.kind = FC_WIRE_REST,
                               .rest = {.id = load->id,
                                        .participant = load->participant,
@@ -166,7 +133,8 @@ static void ask_rest(struct fc_core *core, struct fc_catchup *load)
     fc_session_send(core, load->session, &message);
 }
 
-/* What came before a rest may be what is wrong with it: that is not held against this peer. */
+/* Asks for the whole feed instead. What came before a rest may be what is wrong with it: that is
+ * not held against this peer. */
 static void start_over(struct fc_core *core, struct fc_catchup *load)
 {
     load->sound = false;
@@ -185,15 +153,17 @@ static void walk(struct fc_core *core, struct fc_catchup *load)
 }
 
 void fc_catchup_begin(struct fc_core *core, struct fc_catchup *load, struct fc_session *session,
-                      const struct fc_hash *participant, fc_version version)
+                      const struct fc_pending *pending)
 {
-    load->used = true;
+    const fc_version version = pending->version;
     load->begun_us = core->now_us;
-    load->participant = *participant;
     load->session = session;
+    fc_buf_append(&load->head, pending->bytes.data, pending->bytes.len);
+    if (load->head.failed)
+        core->err = FC_E_NOMEM;
     struct fc_feed feed;
     enum fc_err err = fc_replica_feed_kept(core->config.replica, &load->participant, &feed);
-    load->is_update = load->is_update || err == FC_OK;
+    load->is_update = pending->is_pushed || err == FC_OK;
     load->session_bytes_before = session->bytes_in;
     fc_paused_take(core, load);
     if (fc_core_store_failed(core, err))
@@ -233,7 +203,7 @@ static bool take_head(struct fc_core *core, struct fc_catchup *load, struct fc_s
         fc_session_punish(core, load->session, "a feed without its head");
         return false;
     }
-    enum fc_err err = fc_accept_judge(core, bytes, &record, &head);
+    enum fc_err err = fc_accept_judge(core, bytes, fc_buf_span(&load->head), &record, &head);
     if (fc_core_store_failed(core, err))
         return false;
     if (err == FC_E_FORMAT || err == FC_E_BOUND || err == FC_E_SIGNATURE ||
@@ -245,7 +215,8 @@ static bool take_head(struct fc_core *core, struct fc_catchup *load, struct fc_s
         struct fc_hash participant = load->participant;
         struct fc_session *session = load->session;
         load->sound = false;
-        end(core, load, true);
+        session->loans_left -= load->is_borrowed && session->loans_left != 0;
+        end(core, load);
         fc_pending_drop_here(core, session, &participant);
         return false;
     }
@@ -283,7 +254,7 @@ static void finished(struct fc_core *core, struct fc_catchup *load, const struct
     if (!load->whole)
         fc_space_spend(core, load->needed_bytes > load->bytes_in ? load->needed_bytes : load->bytes_in);
     session->loads_lost = 0;
-    end(core, load, false);
+    end(core, load);
     fc_backoff_forget(core, &participant);
     enum fc_err err = fc_replica_feed_kept(core->config.replica, &participant, &feed);
     if (fc_core_store_failed(core, err) || err != FC_OK)
@@ -405,6 +376,14 @@ static bool is_a_lie(enum fc_err err)
     return err == FC_E_FORMAT || err == FC_E_SIGNATURE || err == FC_E_QUOTA;
 }
 
+static uint64_t gathered_bytes(const struct fc_core *core)
+{
+    uint64_t bytes = 0;
+    for (uint32_t i = 0; i < core->load_count; i++)
+        bytes += core->loads[i]->whole ? 0 : core->loads[i]->frames_bytes;
+    return bytes;
+}
+
 static enum fc_err add(struct fc_core *core, struct fc_catchup *load,
                        const struct fc_wire_block *block)
 {
@@ -422,6 +401,9 @@ static enum fc_err add(struct fc_core *core, struct fc_catchup *load,
     if (err == FC_OK &&
         (load->items_bytes > load->items_max || load->frames_bytes > load->frames_max))
         err = FC_E_QUOTA;
+    if (err == FC_OK && !load->whole && load->frames_bytes > FC_SMALL_CHANGES_BYTES &&
+        gathered_bytes(core) > GATHERED_BYTES_MAX)
+        err = FC_E_BOUND;
     if (err == FC_OK)
         err = fc_load_add(load->load, fc_buf_span(&items), fc_buf_span(&frames));
     fc_buf_finish(&items);
@@ -431,12 +413,14 @@ static enum fc_err add(struct fc_core *core, struct fc_catchup *load,
 
 /* A peer that sends blocks is at work, and the turn of its other feeds will come. To give one up
  * would throw away what has come of it. */
-static void heard(struct fc_core *core, const struct fc_session *session)
+void fc_catchup_heard(struct fc_core *core, const struct fc_session *session)
 {
-    for (uint32_t i = 0; i < core->load_count; i++)
-        if (core->loads[i].session == session && core->loads[i].stage != FC_STAGE_THROUGH)
-            core->loads[i].deadline_us =
-                core->now_us + fc_catchup_block_timeout_us(core, &core->loads[i]);
+    for (uint32_t i = 0; session->transfers != 0 && i < core->load_count; i++) {
+        struct fc_catchup *load = core->loads[i];
+        if (load->session == session && load->stage != FC_STAGE_THROUGH &&
+            load->deadline_us != FC_NEVER)
+            fc_catchup_await_block(core, load);
+    }
 }
 
 /* Gives up a transfer that reaches the reserve; the peer is not at fault. A full sync is written as
@@ -460,7 +444,7 @@ static bool runs_out_of_space(struct fc_core *core, struct fc_catchup *load)
                    fc_short_hash(&load->participant).text);
     fc_backoff_add(core, &load->participant);
     load->sound = false;
-    end(core, load, true);
+    end(core, load);
     return true;
 }
 
@@ -468,11 +452,16 @@ void fc_catchup_block(struct fc_core *core, struct fc_session *session,
                       const struct fc_wire_block *block)
 {
     struct fc_catchup *load = find(core, session, block->id);
-    heard(core, session); /* the blocks of an ended transfer may still fill a slow link */
+    fc_catchup_heard(core, session); /* the blocks of an ended transfer may still fill a slow link */
     if (!load || load->stage == FC_STAGE_WALK || load->stage == FC_STAGE_THROUGH)
         return;
-    load->blocks_in++;
     load->bytes_in += block->items.len + block->frames.len;
+    fc_budget_note_block(core, load, block);
+    if (block->mode == FC_MODE_NONE && load->is_borrowed) {
+        session->loans_left -= session->loans_left != 0;
+        end(core, load);
+        return;
+    }
     if (block->mode == FC_MODE_NONE) {
         struct fc_hash participant = load->participant;
         fc_catchup_failed(core, load, "the peer has nothing newer");
@@ -489,12 +478,14 @@ void fc_catchup_block(struct fc_core *core, struct fc_session *session,
     load->sound = err == FC_OK && block->mode == FC_MODE_WHOLE && !block->done;
     if (fc_core_store_failed(core, err))
         return;
-    if (err == FC_OK && block->mode == FC_MODE_WHOLE && fc_paused_is_worthwhile(load))
+    if (err == FC_OK && block->items.len != 0)
+        fc_backlog_note_block(core);
+    if (load->sound && fc_paused_is_worthwhile(load))
         fc_load_save(load->load, load->since);
     if (err != FC_OK && load->rest) {
         start_over(core, load);
     } else if (err == FC_E_BOUND && !load->whole) {
-        ask(core, load, true); /* more changes than are worth keeping in memory */
+        start_over(core, load); /* more changes than are worth keeping in memory */
     } else if (err == FC_E_BOUND) {
         fc_catchup_failed(core, load, "the feed changes faster than it can be synced");
     } else if (is_a_lie(err)) {
@@ -502,15 +493,10 @@ void fc_catchup_block(struct fc_core *core, struct fc_session *session,
         fc_session_punish(core, session, fc_err_text(err));
     } else if (err != FC_OK) {
         fc_catchup_failed(core, load, fc_err_text(err));
-    } else if (!block->done) {
-        uint32_t credit = 1 + grow_window(core, load);
-        credit += widen(core, load, load->whole);
-        struct fc_wire message = {.kind = FC_WIRE_MORE, .more = {.id = load->id, .credit = credit}};
-        fc_session_send(core, session, &message);
-    } else if (take_head(core, load, block->head)) {
+    } else if (block->done && take_head(core, load, block->head)) {
         load->stage = FC_STAGE_THROUGH;
         load->deadline_us = core->now_us + (load->whole ? FC_THROUGH_US : FC_THROUGH_CHANGES_US);
-        core->catchup_due = true; /* its place is free */
+        fc_budget_update(core, load);
         if (!core->config.batches)
             finish(core, load);
     }
@@ -523,7 +509,7 @@ static bool is_time(const struct fc_core *core)
     uint64_t bytes = 0;
     bool over = false, others = false;
     for (uint32_t i = 0; i < core->load_count; i++) {
-        const struct fc_catchup *load = &core->loads[i];
+        const struct fc_catchup *load = core->loads[i];
         if (load->used && load->stage == FC_STAGE_THROUGH) {
             through++;
             bytes += load->bytes_in;
@@ -538,12 +524,12 @@ static bool is_time(const struct fc_core *core)
 /* Applies the completed transfers of changes as one, if there are several and all are right. */
 static void finish_together(struct fc_core *core)
 {
-    struct fc_catchup *loads[FC_LOADS_MAX + FC_THROUGH_MAX];
-    struct fc_load_end ends[FC_LOADS_MAX + FC_THROUGH_MAX];
-    fc_version before[FC_LOADS_MAX + FC_THROUGH_MAX];
+    struct fc_catchup *loads[FC_THROUGH_MAX];
+    struct fc_load_end ends[FC_THROUGH_MAX];
+    fc_version before[FC_THROUGH_MAX];
     size_t count = 0;
     for (uint32_t i = 0; i < core->load_count && count < sizeof ends / sizeof ends[0]; i++) {
-        struct fc_catchup *load = &core->loads[i];
+        struct fc_catchup *load = core->loads[i];
         if (!load->used || load->stage != FC_STAGE_THROUGH || load->whole ||
             fc_record_parse(fc_buf_span(&load->head), &ends[count].head) != FC_OK)
             continue;
@@ -567,8 +553,8 @@ void fc_catchup_settle(struct fc_core *core)
     if (due)
         finish_together(core);
     for (uint32_t i = 0; due && i < core->load_count && core->err == FC_OK; i++)
-        if (core->loads[i].used && core->loads[i].stage == FC_STAGE_THROUGH)
-            finish(core, &core->loads[i]);
+        if (core->loads[i]->used && core->loads[i]->stage == FC_STAGE_THROUGH)
+            finish(core, core->loads[i]);
 }
 
 /* True when the answer belongs to the head that the walk began with. */

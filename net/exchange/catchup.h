@@ -1,4 +1,4 @@
-/* Catch-up brings feeds up to date when a single delta is not enough. A few feeds are transferred
+/* Catch-up brings feeds up to date when a single delta is not enough. Many feeds are transferred
  * at a time, each from one peer. Names in the code call a transfer a "load".
  *
  * A transfer has three methods, and falls back from each to the next:
@@ -11,47 +11,39 @@
  * "paused": the received entries are kept, and any peer may send the "rest".
  *
  * Entries travel in blocks. For flow control, the receiver grants credit, and the peer sends one
- * block for each unit of it. */
+ * block for each unit of it. One budget limits the credit of all transfers (catchup_budget.h). */
 #ifndef FC_NET_CATCHUP_H
 #define FC_NET_CATCHUP_H
 
-#include "net/session/session.h"
+#include "net/session/pending.h"
 
 enum {
-    FC_LOADS_MAX = 8, /* feeds being caught up at once */
-    FC_CREDIT = 4,    /* blocks in flight for each transfer */
-    /* The larger credit that one transfer per peer gets if the core handles many events in one
-     * transaction (`batches` in its configuration). */
-    FC_CREDIT_BATCHES = 16,
-    FC_WINDOW_BLOCKS = 64,             /* the most blocks in flight on a fast link */
-    FC_WINDOW_BYTES = 8 * 1024 * 1024, /* the most bytes in flight on a fast link */
     FC_BLOCK_US = 15 * FC_SECOND_US,   /* timeout for a peer's next block */
     FC_LOADS_LOST_MAX = 3,             /* consecutive timeouts before the session is closed */
 
     /* A transfer is "through" when it is fully received. With `batches`, such feeds wait to be
      * applied together, until one of these limits on their number, size and waiting time is
      * reached. */
-    FC_THROUGH_MAX = 24,
+    FC_THROUGH_MAX = 256,
     FC_THROUGH_BYTES = 8 * 1024 * 1024,
     FC_THROUGH_US = FC_SECOND_US / 4,
     FC_THROUGH_CHANGES_US = FC_SECOND_US / 10, /* the shorter wait for changes to a stored feed */
 
-    /* After this time, a transfer must average FC_SLOW_BYTES_PER_S. */
-    FC_SLOW_US = 60 * FC_SECOND_US,
-    FC_SLOW_BYTES_PER_S = 32 * 1024,
-    /* Replaces FC_SLOW_US for a transfer that holds up the first sync with a bootstrap peer. */
-    FC_YIELD_US = 5 * FC_SECOND_US,
     FC_SUSPECT_US = 600 * FC_SECOND_US, /* after a failed transfer, other peers are asked first */
 
-    /* The time that the transfer of an update may take while another peer could do better
-     * (catchup_stall.c). It earns one more second for each FC_STALL_BYTES_PER_S that arrive. */
-    FC_STALL_US = 5 * FC_SECOND_US,
-    FC_STALL_SUSPECT_US = FC_SECOND_US / 2, /* replaces FC_STALL_US for a suspect sender */
+    /* The time that a transfer may take while another peer could do better (catchup_stall.c). */
+    FC_STALL_US = 5 * FC_SECOND_US,          /* for an update */
+    FC_STALL_NEW_US = 2 * FC_SECOND_US,      /* for another feed */
+    FC_STALL_SUSPECT_US = FC_SECOND_US / 2,  /* from a suspect sender */
+    FC_STALL_FALLBACK_US = 60 * FC_SECOND_US, /* if the other peer is suspect */
+    /* It earns one more second for so many bytes that arrive. Only updates need the higher speed
+     * whatever the line is known to carry. */
     FC_STALL_BYTES_PER_S = 128 * 1024,
-    FC_STALL_DOUBLINGS = 12, /* how often the allowance doubles for a feed that keeps stalling */
-    FC_STALL_HALVINGS = 4,   /* and how often the speed that earns time halves */
+    FC_SLOW_BYTES_PER_S = 24 * 1024,
+    FC_STALL_HALVINGS = 4, /* how often that speed halves for a feed that keeps stalling */
 
-    FC_PAUSED_BYTES_MIN = 1024 * 1024, /* an interrupted full sync with less than this restarts */
+    FC_PAUSED_MAX = 8,               /* interrupted full syncs that are kept */
+    FC_PAUSED_BYTES_MIN = 64 * 1024, /* one with less than this restarts */
     FC_PAUSED_S = 3600,                /* how long a larger one is kept */
     FC_PAUSED_WAIT_S = 10,             /* how long to wait for a peer that can resume it */
     /* Changes with at most this much new content may use the disk's reserve, if they do not make
@@ -73,35 +65,44 @@ enum fc_load_stage {
 };
 
 struct fc_catchup { /* one feed being brought up to date from one peer */
-    bool used;      /* this slot holds a transfer */
+    bool used;      /* it has not ended */
     struct fc_hash participant;
+    struct fc_catchup *next_by_feed; /* in its chain of `core->loads_by_feed` */
     struct fc_session *session;
     uint64_t id; /* matches responses to the current request */
     enum fc_load_stage stage;
     struct fc_load *load; /* the replica's side of the transfer; owned */
-    struct fc_buf head;   /* the signed head that the peer is serving */
+    struct fc_buf head;   /* the verified head that was reported, and then the one being served */
     struct fc_hash head_hash;
 
     bool whole;  /* this is a full sync */
     bool walked; /* a walk has been tried, and is not tried again */
-    bool wide;   /* its credit is FC_CREDIT_BATCHES */
+    bool is_borrowed; /* another peer has reported the head, so this one may lack it */
     bool rest;   /* it resumes a paused full sync */
     bool sound;  /* the first pass of a full sync is in progress, with nothing rejected so far */
     fc_version since;  /* the version of the peer's head when the pass began */
     uint32_t restarts; /* of the walk, because the peer's head changed */
 
-    uint32_t blocks_in;
-    uint32_t extra_credit; /* granted beyond FC_CREDIT_BATCHES */
+    struct fc_credit { /* catchup_budget.c */
+        bool is_counted;          /* among the transfers that are still receiving */
+        uint32_t window;          /* blocks that are granted, and have not arrived */
+        uint32_t wide_window;     /* what the window is kept at; 0: it follows the budget */
+        uint64_t block_bytes;     /* the largest block so far; 0: none has arrived */
+        uint64_t in_flight_bytes; /* its part of the core's */
+        uint64_t starved_us;      /* when the window became empty */
+    } credit;
     /* The decompressed bytes of entries (`items`) and of documents (`frames`) received so far, and
      * the limits that the feed's quota puts on them. */
     uint64_t items_bytes, frames_bytes, items_max, frames_max;
 
     uint64_t deadline_us;        /* when the wait for the peer's next message times out */
-    uint64_t begun_us, bytes_in; /* the start and the bytes received, which give its speed */
+    uint64_t heard_us;           /* when that wait began */
+    /* The start and the bytes received, which give its speed. A wait for credit moves the start. */
+    uint64_t begun_us, bytes_in;
     uint64_t needed_bytes;       /* of disk space, as estimated when it began */
 
     bool is_update;                /* the feed is stored here, or its head was pushed */
-    uint64_t signed_bytes;         /* the feed's size, by the head that the peer reported */
+    uint64_t signed_bytes, signed_entries; /* the feed's size, by the head that was reported */
     uint64_t session_bytes_before; /* what the peer had sent when the transfer began */
 
     struct fc_prefix *queue; /* the subtrees that a walk has yet to fetch */
@@ -109,10 +110,26 @@ struct fc_catchup { /* one feed being brought up to date from one peer */
     uint32_t asked; /* this many at the front of the queue were requested */
 };
 
-/* Starts a transfer in the free slot `load`, to bring the participant's feed to the version that
- * the peer has announced. */
+/* Adds a transfer for the caller to begin. Sets core->err and returns NULL if out of memory
+ * (catchup_table.c). */
+struct fc_catchup *fc_catchup_table_add(struct fc_core *core, const struct fc_hash *participant);
+
+/* Returns the feed's transfer, or NULL. */
+struct fc_catchup *fc_catchup_table_find(const struct fc_core *core,
+                                         const struct fc_hash *participant);
+
+/* Clears a transfer that has ended. It stays in `core->loads`, where callers may still look at it,
+ * until fc_catchup_table_sweep frees it. */
+void fc_catchup_table_remove(struct fc_core *core, struct fc_catchup *load);
+void fc_catchup_table_sweep(struct fc_core *core);
+void fc_catchup_table_finish(struct fc_core *core); /* all transfers must have ended */
+
+/* Asks `session` to bring the feed to this pending head. */
 void fc_catchup_begin(struct fc_core *core, struct fc_catchup *load, struct fc_session *session,
-                      const struct fc_hash *participant, fc_version version);
+                      const struct fc_pending *pending);
+
+/* Restarts the timeouts of this peer's transfers, because it is sending. */
+void fc_catchup_heard(struct fc_core *core, const struct fc_session *session);
 
 /* Handle the BLOCK and NODES messages. */
 void fc_catchup_block(struct fc_core *core, struct fc_session *session,
@@ -133,25 +150,18 @@ void fc_catchup_closed(struct fc_core *core, const struct fc_session *session);
 /* Ends all transfers, including paused ones. */
 void fc_catchup_reset(struct fc_core *core);
 
-/* Whether the transfer has run for this long and is below FC_SLOW_BYTES_PER_S. */
-bool fc_catchup_is_slow(const struct fc_core *core, const struct fc_catchup *load,
-                        uint64_t after_us);
-
 /* A peer is suspect for a while after a transfer from it has failed (catchup_stall.c). */
 bool fc_catchup_is_suspect(const struct fc_core *core, const struct fc_session *session);
 
-/* Returns how long to wait for the transfer's next block. */
-uint64_t fc_catchup_block_timeout_us(const struct fc_core *core, const struct fc_catchup *load);
+/* Starts the timeout for the transfer's next block. */
+void fc_catchup_await_block(const struct fc_core *core, struct fc_catchup *load);
 
-/* Why another peer would take a transfer's place. */
-enum fc_rival {
-    FC_RIVAL_FOR_FEED, /* it offers the same feed */
-    FC_RIVAL_FOR_SLOT, /* it offers another, and all slots are in use */
-};
-
-/* Returns when the transfer runs out of its allowance unless more arrives, or FC_NEVER. */
+/* Returns when the transfer runs out of its allowance against another peer, unless more arrives. */
 uint64_t fc_catchup_stalls_at_us(const struct fc_core *core, const struct fc_catchup *load,
-                                 enum fc_rival rival);
+                                 bool is_rival_suspect);
+
+/* Whether the sender is at fault if the transfer's link ends now. */
+bool fc_catchup_is_slow(const struct fc_core *core, const struct fc_catchup *load);
 
 /* Whether the peer has offered this head, or a newer one of its feed, and is not suspect. */
 bool fc_catchup_is_offered(const struct fc_core *core, const struct fc_session *session,
@@ -204,7 +214,8 @@ enum fc_err fc_walk_take(struct fc_core *core, struct fc_catchup *load,
 struct fc_backoff {
     struct fc_hash participant;
     uint32_t attempts;
-    uint32_t moves; /* how often its transfer has stalled; this adds no wait */
+    uint32_t moves;    /* how often its transfer has stalled; only suspect peers wait for that */
+    uint64_t moved_us; /* the last time */
     uint64_t until_us;
     bool is_for_silence; /* the last failure says nothing about the feed, only about its sender */
 };
@@ -218,9 +229,11 @@ void fc_backoff_add(struct fc_core *core, const struct fc_hash *participant);
 /* Set and return whether the feed's last failure was that its sender did not deliver. */
 void fc_backoff_note_silence(struct fc_core *core, const struct fc_hash *participant);
 bool fc_backoff_is_for_silence(const struct fc_core *core, const struct fc_hash *participant);
-/* Return and count the feed's stalled transfers, up to FC_STALL_DOUBLINGS. */
+/* Return and count the feed's stalled transfers, up to FC_STALL_HALVINGS. */
 uint32_t fc_backoff_moves(const struct fc_core *core, const struct fc_hash *participant);
 void fc_backoff_add_move(struct fc_core *core, const struct fc_hash *participant);
+/* Returns the earliest time to ask a suspect peer for the feed again, or 0 if it has not stalled. */
+uint64_t fc_backoff_moved_until_us(const struct fc_core *core, const struct fc_hash *participant);
 void fc_backoff_forget(struct fc_core *core, const struct fc_hash *participant);
 
 #endif

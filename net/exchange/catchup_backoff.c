@@ -69,10 +69,17 @@ void fc_backoff_add_move(struct fc_core *core, const struct fc_hash *participant
     struct fc_backoff *backoff = ensure_backoff(core, participant);
     if (!backoff)
         return;
-    if (backoff->moves < FC_STALL_DOUBLINGS)
+    if (backoff->moves < FC_STALL_HALVINGS)
         backoff->moves++;
+    backoff->moved_us = core->now_us;
     if (backoff->until_us < core->now_us)
         backoff->until_us = core->now_us; /* or it would be the first entry to be reused */
+}
+
+uint64_t fc_backoff_moved_until_us(const struct fc_core *core, const struct fc_hash *participant)
+{
+    const struct fc_backoff *backoff = find_backoff(core, participant);
+    return backoff && backoff->moves != 0 ? backoff->moved_us + FC_STALL_US : 0;
 }
 
 void fc_backoff_add(struct fc_core *core, const struct fc_hash *participant)

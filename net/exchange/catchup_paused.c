@@ -25,7 +25,7 @@ static void drop_oldest(struct fc_core *core)
 static bool ensure_list(struct fc_core *core)
 {
     if (!core->paused)
-        core->paused = calloc(FC_LOADS_MAX, sizeof *core->paused);
+        core->paused = calloc(FC_PAUSED_MAX, sizeof *core->paused);
     return core->paused != nullptr;
 }
 
@@ -52,7 +52,7 @@ void fc_paused_keep(struct fc_core *core, struct fc_catchup *load)
      * resumed. */
     if (!load->sound || !fc_paused_is_worthwhile(load) || !ensure_list(core))
         return; /* it will be fetched again */
-    if (core->paused_count == FC_LOADS_MAX)
+    if (core->paused_count == FC_PAUSED_MAX)
         drop_oldest(core);
     fc_load_pause(load->load);
     append(core, &load->participant, load->load, load->since);
@@ -64,7 +64,7 @@ void fc_paused_restore(struct fc_core *core)
     struct fc_restored_load restored;
     enum fc_err err = fc_load_take_restored(core->config.replica, &restored);
     for (; err == FC_OK; err = fc_load_take_restored(core->config.replica, &restored)) {
-        if (core->paused_count < FC_LOADS_MAX && ensure_list(core)) {
+        if (core->paused_count < FC_PAUSED_MAX && ensure_list(core)) {
             append(core, &restored.participant, restored.load, restored.since);
         } else {
             fc_load_abort(restored.load);

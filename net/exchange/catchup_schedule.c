@@ -2,44 +2,35 @@
  * that stall.
  *
  * A head that cannot be applied as a delta waits in its session's pending list with FC_WAIT_LOAD.
- * While fewer than FC_LOADS_MAX transfers (loads) are receiving, the sessions take turns to start
- * one. A peer is suspect for a while after a transfer from it has failed, and is then asked only if
- * no other has anything to fetch. A transfer in FC_STAGE_THROUGH is fully received, and only waits
- * to be applied. */
+ * While the budget has room, the sessions take turns to start a transfer (load). A peer that waits
+ * for a backlog has reported no heads yet, so it "borrows" those of the peer that has.
+ *
+ * A peer is suspect for a while after a transfer from it has failed, and is then asked only if no
+ * other can be. A transfer in FC_STAGE_THROUGH is fully received, and only waits to be applied. */
 #include "net/exchange/catchup.h"
 
-#include <stdlib.h>
-
 #include "net/exchange/accept.h"
+#include "net/exchange/catchup_budget.h"
 #include "net/exchange/retry_pending.h"
+#include "net/exchange/serve.h"
+#include "net/session/line.h"
 #include "net/session/peer.h"
+
+enum {
+    /* Up to so many transfers, a new one goes before more credit for the others. A few large feeds
+     * therefore cannot hold up the rest. */
+    TRANSFERS_BEFORE_CREDIT = 8,
+    ECHOES_US = FC_ECHOES * FC_ECHO_US, /* the time that it takes to learn whether the line is full */
+};
 
 /* A head that can be fetched now. */
 struct candidate {
-    struct fc_session *session;
-    const struct fc_pending *pending;
+    struct fc_session *session; /* the peer to ask */
+    struct fc_pending *pending;
+    bool is_borrowed;
+    struct fc_head head;
     uint64_t needed_bytes; /* the disk space that the transfer is expected to take */
-    uint64_t signed_bytes; /* the size of the whole feed */
 };
-
-static bool is_loading(const struct fc_core *core, const struct fc_hash *participant)
-{
-    for (uint32_t i = 0; i < core->load_count; i++)
-        if (core->loads[i].used && fc_hash_eq(&core->loads[i].participant, participant))
-            return true;
-    return false;
-}
-
-/* Counts the transfers that are still receiving from `session`, or from any peer if it is NULL. */
-static uint32_t count_loading(const struct fc_core *core, const struct fc_session *session)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < core->load_count; i++)
-        if (core->loads[i].used && core->loads[i].stage != FC_STAGE_THROUGH &&
-            (!session || core->loads[i].session == session))
-            count++;
-    return count;
-}
 
 /* Returns the disk space that the transfers in progress have yet to take. A full sync (`whole`)
  * writes as it receives, so its received bytes are deducted. */
@@ -47,7 +38,7 @@ static uint64_t reserved_bytes(const struct fc_core *core)
 {
     uint64_t bytes = 0;
     for (uint32_t i = 0; i < core->load_count; i++) {
-        const struct fc_catchup *load = &core->loads[i];
+        const struct fc_catchup *load = core->loads[i];
         const uint64_t expected =
             load->needed_bytes > load->bytes_in ? load->needed_bytes : load->bytes_in;
         if (load->used)
@@ -56,7 +47,7 @@ static uint64_t reserved_bytes(const struct fc_core *core)
     return bytes;
 }
 
-/* Whether the peer is exempt from waiting for the failures and the slowness of other peers. That
+/* Whether the peer is exempt from waiting for the failures of other peers. That
  * applies to a bootstrap peer during its first sync, because it may be a new node's only honest
  * peer. The peer must be known to be a member (not `unproven`), and no transfer from it may have
  * failed. */
@@ -70,10 +61,13 @@ static bool has_priority(const struct fc_session *session)
 static uint64_t backoff_until_us(const struct fc_core *core, const struct fc_session *session,
                                  const struct fc_hash *participant)
 {
-    if (has_priority(session) ||
-        (!fc_catchup_is_suspect(core, session) && fc_backoff_is_for_silence(core, participant)))
+    const bool is_suspect = fc_catchup_is_suspect(core, session);
+    if (has_priority(session) || (!is_suspect && fc_backoff_is_for_silence(core, participant)))
         return 0;
-    return fc_backoff_until_us(core, participant);
+    const uint64_t until_us = fc_backoff_until_us(core, participant);
+    /* The peer to which the feed has moved may first have to finish others. */
+    const uint64_t moved_until_us = is_suspect ? fc_backoff_moved_until_us(core, participant) : 0;
+    return until_us > moved_until_us ? until_us : moved_until_us;
 }
 
 /* Whether a pending head may be fetched now. If it only has to wait for some time, this also makes
@@ -81,7 +75,7 @@ static uint64_t backoff_until_us(const struct fc_core *core, const struct fc_ses
 static bool is_ready(struct fc_core *core, const struct fc_session *session,
                      const struct fc_pending *pending)
 {
-    if (pending->wait != FC_WAIT_LOAD || is_loading(core, &pending->participant))
+    if (pending->wait != FC_WAIT_LOAD || fc_catchup_table_find(core, &pending->participant))
         return false;
     if (core->space.waiting_count > 0 &&
         fc_space_is_insufficient(core, &pending->participant, pending->version,
@@ -102,146 +96,57 @@ static bool is_ready(struct fc_core *core, const struct fc_session *session,
     return at_us <= core->now_us;
 }
 
-/* Finds the session's next pending head that can be fetched now.
+/* Whether the link will be closed within seconds, as that of an audit is. */
+static bool is_brief(const struct fc_session *session)
+{
+    return session->leaving || (!session->active && !session->first_sync);
+}
+
+/* On a line that is slow and full, a brief link would end before its transfer does. */
+static bool may_begin(struct fc_core *core, struct fc_session *session)
+{
+    return fc_budget_admits(core, session) &&
+           (!is_brief(session) || !fc_line_is_slow(core) || fc_line_has_room_for(core, session));
+}
+
+/* Returns the peer whose heads this one may borrow, or NULL. */
+static struct fc_session *lender_of(const struct fc_core *core, const struct fc_session *session)
+{
+    if (session->loans_left == 0 || session->unproven || session == core->backlog.reporter ||
+        is_brief(session) || fc_catchup_is_suspect(core, session))
+        return nullptr;
+    return core->backlog.reporter;
+}
+
+/* Finds the next head among those of `reporter` that can be fetched from `session` now.
  *
  * Each head is validated again first. One that fails is passed to fc_retry_pending_record, which
  * drops it or makes it wait for something else. */
-static bool find_candidate(struct fc_core *core, struct fc_session *session, struct candidate *out)
+static bool find_candidate(struct fc_core *core, struct fc_session *session,
+                           struct fc_session *reporter, struct candidate *out)
 {
-    for (uint32_t i = session->pending_count; i-- > 0 && core->err == FC_OK;) {
-        struct fc_record record;
-        struct fc_head head;
-        /* A retry may have shortened the list. */
-        if (i >= session->pending_count || !is_ready(core, session, &session->pending[i]))
+    const bool is_borrowed = session != reporter;
+    for (uint32_t i = reporter->pending_count; i-- > 0 && core->err == FC_OK;) {
+        if (i >= reporter->pending_count) /* a retry has shortened the list */
             continue;
-        enum fc_err err = fc_accept_judge(core, session->pending[i].bytes, &record, &head);
+        struct fc_pending *pending = &reporter->pending[i];
+        if ((is_borrowed && !pending->may_be_borrowed) || !is_ready(core, session, pending))
+            continue;
+        if (!may_begin(core, session))
+            return false;
+        struct fc_record record;
+        *out = (struct candidate){.session = session, .pending = pending, .is_borrowed = is_borrowed};
+        enum fc_err err = fc_accept_judge(core, pending->bytes, pending->bytes, &record, &out->head);
         if (fc_core_store_failed(core, err))
             return false;
         /* FC_E_GAP means that the head is valid, but does not directly follow the stored one. */
         const bool is_wanted = err == FC_OK || err == FC_E_GAP;
-        if (is_wanted && fc_space_fits(core, &head, reserved_bytes(core), &out->needed_bytes)) {
-            out->session = session;
-            out->pending = &session->pending[i];
-            out->signed_bytes = head.bytes;
+        if (is_wanted && fc_space_fits(core, &out->head, reserved_bytes(core), &out->needed_bytes))
             return true;
-        }
-        if (!is_wanted && !fc_retry_pending_record(core, session, i))
+        if (!is_wanted && !fc_retry_pending_record(core, reporter, i))
             return false;
     }
     return false;
-}
-
-static bool wants_transfer(const struct fc_core *core, const struct fc_pending *pending)
-{
-    return pending->wait == FC_WAIT_LOAD &&
-           !fc_space_is_insufficient(core, &pending->participant, pending->version, 0);
-}
-
-/* Whether this transfer holds up a peer that has priority. It does if that peer offers the same
- * feed, or if it offers any feed while other peers occupy all the slots. */
-static bool blocks_priority(const struct fc_core *core, const struct fc_catchup *load)
-{
-    bool full = count_loading(core, nullptr) >= FC_LOADS_MAX;
-    for (uint32_t i = 0; i < core->session_count; i++) {
-        const struct fc_session *session = core->sessions[i];
-        if (session == load->session || session->state != FC_SESSION_OPEN || !has_priority(session))
-            continue;
-        bool has_no_slot = full && count_loading(core, session) == 0;
-        for (uint32_t j = 0; j < session->pending_count; j++) {
-            const struct fc_pending *pending = &session->pending[j];
-            if (wants_transfer(core, pending) &&
-                (has_no_slot || fc_hash_eq(&pending->participant, &load->participant)))
-                return true;
-        }
-    }
-    return false;
-}
-
-/* Whether to end a very slow transfer for the sake of other peers. It ends after FC_YIELD_US if it
- * holds up a peer with priority. Otherwise it ends after FC_SLOW_US, if any other peer has a feed
- * to fetch. That time doubles with each failed attempt, so that a slow but honest link eventually
- * succeeds. */
-static bool should_yield(struct fc_core *core, const struct fc_catchup *load)
-{
-    uint64_t timeout_us = (uint64_t)FC_SLOW_US << fc_backoff_doublings(core, &load->participant);
-    if (fc_catchup_is_slow(core, load, FC_YIELD_US) && blocks_priority(core, load))
-        return true;
-    if (!fc_catchup_is_slow(core, load, timeout_us))
-        return false;
-    for (uint32_t i = 0; i < core->session_count; i++) {
-        const struct fc_session *session = core->sessions[i];
-        for (uint32_t j = 0; session != load->session && j < session->pending_count; j++)
-            if (session->state == FC_SESSION_OPEN && wants_transfer(core, &session->pending[j]))
-                return true;
-    }
-    return false;
-}
-
-static bool is_rival(const struct fc_core *core, const struct fc_catchup *load,
-                     const struct fc_session *session, enum fc_rival rival)
-{
-    for (uint32_t i = 0; i < session->pending_count; i++) {
-        const struct fc_pending *pending = &session->pending[i];
-        if (!wants_transfer(core, pending) || pending->due_us > core->now_us)
-            continue;
-        if (rival == FC_RIVAL_FOR_FEED && fc_hash_eq(&pending->participant, &load->participant))
-            return true;
-        if (rival == FC_RIVAL_FOR_SLOT && !is_loading(core, &pending->participant) &&
-            backoff_until_us(core, session, &pending->participant) <= core->now_us)
-            return true;
-    }
-    return false;
-}
-
-/* Whether the transfer has used up its allowance against this kind of rival, and a peer that is not
- * suspect is one. Until then, this makes the scheduler run again when the allowance ends. */
-static bool has_stalled(struct fc_core *core, const struct fc_catchup *load, enum fc_rival rival)
-{
-    const uint64_t stalls_at_us = fc_catchup_stalls_at_us(core, load, rival);
-    if (stalls_at_us > core->now_us) {
-        core->stall_at_us = fc_earlier(core->stall_at_us, stalls_at_us);
-        return false;
-    }
-    if (rival == FC_RIVAL_FOR_SLOT && count_loading(core, nullptr) < FC_LOADS_MAX)
-        return false;
-    for (uint32_t i = 0; i < core->session_count; i++) {
-        const struct fc_session *session = core->sessions[i];
-        if (session != load->session && session->state == FC_SESSION_OPEN && !session->blocked &&
-            !fc_catchup_is_suspect(core, session) && is_rival(core, load, session, rival))
-            return true;
-    }
-    return false;
-}
-
-static void fail_for_silence(struct fc_core *core, struct fc_catchup *load, const char *why)
-{
-    const struct fc_hash participant = load->participant;
-    const bool is_update = load->is_update;
-    fc_catchup_failed(core, load, why);
-    if (is_update)
-        fc_backoff_note_silence(core, &participant);
-}
-
-static void end_stalled_transfers(struct fc_core *core)
-{
-    core->stall_at_us = FC_NEVER;
-    for (uint32_t i = 0; i < core->load_count; i++) {
-        struct fc_catchup *load = &core->loads[i];
-        if (load->stage == FC_STAGE_THROUGH)
-            continue;
-        if (load->used && (has_stalled(core, load, FC_RIVAL_FOR_FEED) ||
-                           has_stalled(core, load, FC_RIVAL_FOR_SLOT)))
-            fc_catchup_move(core, load);
-        if (load->used && should_yield(core, load))
-            fail_for_silence(core, load, "too slow");
-        if (!load->used || load->deadline_us > core->now_us)
-            continue;
-        struct fc_session *session = load->session;
-        fail_for_silence(core, load, "no answer");
-        /* Other peers have the same feeds, and transfer slots are scarce. */
-        if (++session->loads_lost >= FC_LOADS_LOST_MAX)
-            fc_session_close(core, session, FC_GOODBYE_SILENT, "announces what it does not serve");
-    }
 }
 
 /* Finds the next head to fetch. The sessions take turns. Only suspect peers are considered if
@@ -251,42 +156,131 @@ static bool next_candidate(struct fc_core *core, bool suspect, struct candidate 
     for (uint32_t j = 0; j < core->session_count && core->err == FC_OK; j++) {
         uint32_t turn = core->catchup_next++ % core->session_count;
         struct fc_session *session = core->sessions[turn];
-        if (session->state == FC_SESSION_OPEN && !session->blocked &&
-            fc_catchup_is_suspect(core, session) == suspect && find_candidate(core, session, out))
+        if (session->state != FC_SESSION_OPEN || session->blocked ||
+            session->transfers >= FC_SERVED_MAX || fc_catchup_is_suspect(core, session) != suspect)
+            continue;
+        if (find_candidate(core, session, session, out))
+            return true;
+        struct fc_session *lender = lender_of(core, session);
+        if (lender && find_candidate(core, session, lender, out))
             return true;
     }
     return false;
 }
 
-/* Allocates the transfer slots on first use. A core that batches events gets extra slots for the
- * feeds that are fully received and wait to be applied together. */
-static bool ensure_slots(struct fc_core *core)
+static void start_transfers(struct fc_core *core, uint32_t transfers_max)
 {
-    if (core->loads)
-        return true;
-    uint32_t slots = FC_LOADS_MAX + (core->config.batches ? FC_THROUGH_MAX : 0);
-    core->loads = calloc(slots, sizeof *core->loads);
-    if (core->loads)
-        core->load_count = slots;
-    else
-        core->err = FC_E_NOMEM;
-    return core->loads != nullptr;
+    struct candidate next = {};
+    while (core->budget.transfers < transfers_max &&
+           (next_candidate(core, false, &next) || next_candidate(core, true, &next))) {
+        struct fc_catchup *load = fc_catchup_table_add(core, &next.pending->participant);
+        if (!load)
+            return;
+        load->needed_bytes = next.needed_bytes;
+        load->signed_bytes = next.head.bytes;
+        load->signed_entries = next.head.entries;
+        load->is_borrowed = next.is_borrowed;
+        /* One loan is enough, or a peer could hand out the feed's older versions one by one. */
+        if (next.is_borrowed)
+            next.pending->may_be_borrowed = false;
+        fc_catchup_begin(core, load, next.session, next.pending);
+        core->stall_at_us = fc_earlier(core->stall_at_us, core->now_us + FC_ECHO_US);
+    }
 }
 
-/* Returns NULL if completed transfers, which keep their slots until the batch ends, have taken all
- * the rest. */
-static struct fc_catchup *find_free_slot(struct fc_core *core)
+/* -- transfers that stall ---------------------------------------------------------------------- */
+
+static const struct fc_pending *find_offer(const struct fc_core *core,
+                                           const struct fc_session *session,
+                                           const struct fc_hash *participant)
 {
-    for (uint32_t i = 0; i < core->load_count; i++)
-        if (!core->loads[i].used)
-            return &core->loads[i];
+    for (uint32_t i = 0; i < session->pending_count; i++) {
+        const struct fc_pending *pending = &session->pending[i];
+        if (pending->wait == FC_WAIT_LOAD && fc_hash_eq(&pending->participant, participant) &&
+            pending->due_us <= core->now_us &&
+            !fc_space_is_insufficient(core, participant, pending->version, 0))
+            return pending;
+    }
     return nullptr;
+}
+
+/* Whether this peer could be asked for the transfer's feed instead. */
+static bool is_rival(const struct fc_core *core, const struct fc_catchup *load,
+                     const struct fc_session *session)
+{
+    if (session == load->session || session->state != FC_SESSION_OPEN || session->blocked)
+        return false;
+    if (find_offer(core, session, &load->participant))
+        return true;
+    const struct fc_session *lender = lender_of(core, session);
+    const struct fc_pending *offer = lender ? find_offer(core, lender, &load->participant) : nullptr;
+    return offer && offer->may_be_borrowed;
+}
+
+/* Whether the transfer has used up its allowance against this kind of rival, and the line has room
+ * for one. Until then, this makes the scheduler look again in time. */
+static bool has_stalled(struct fc_core *core, const struct fc_catchup *load, bool is_rival_suspect)
+{
+    const uint64_t stalls_at_us = fc_catchup_stalls_at_us(core, load, is_rival_suspect);
+    if (core->now_us + ECHOES_US < stalls_at_us) {
+        /* The speed that is asked for may rise meanwhile. */
+        const uint64_t at_us = fc_earlier(stalls_at_us - ECHOES_US, core->now_us + FC_SECOND_US);
+        core->stall_at_us = fc_earlier(core->stall_at_us, at_us);
+        return false;
+    }
+    const bool is_overdue = core->now_us >= stalls_at_us;
+    core->stall_at_us = fc_earlier(core->stall_at_us, core->now_us + FC_ECHO_US);
+    if (!is_overdue)
+        core->stall_at_us = fc_earlier(core->stall_at_us, stalls_at_us);
+    for (uint32_t i = 0; i < core->session_count && load->used; i++) {
+        struct fc_session *session = core->sessions[i];
+        if (fc_catchup_is_suspect(core, session) == is_rival_suspect &&
+            is_rival(core, load, session) && fc_line_has_room_for(core, session) && is_overdue)
+            return true;
+    }
+    return false;
+}
+
+/* A transfer without credit waits for this node, and one that is through waits for nobody. */
+static bool awaits_peer(const struct fc_catchup *load)
+{
+    return load->used && load->stage != FC_STAGE_THROUGH && load->deadline_us != FC_NEVER;
+}
+
+static void move_stalled_transfers(struct fc_core *core)
+{
+    if (core->now_us < core->stall_at_us)
+        return;
+    core->stall_at_us = core->budget.transfers != 0 ? core->now_us + FC_SECOND_US : FC_NEVER;
+    for (uint32_t i = 0; i < core->load_count; i++) {
+        struct fc_catchup *load = core->loads[i];
+        if (awaits_peer(load) && (has_stalled(core, load, false) || has_stalled(core, load, true)))
+            fc_catchup_move(core, load);
+    }
+}
+
+static void end_silent_transfers(struct fc_core *core)
+{
+    for (uint32_t i = 0; i < core->load_count; i++) {
+        struct fc_catchup *load = core->loads[i];
+        if (!awaits_peer(load) || !fc_line_times_out(core, load->heard_us, &load->deadline_us))
+            continue;
+        struct fc_session *session = load->session;
+        const struct fc_hash participant = load->participant;
+        fc_catchup_failed(core, load, "no answer");
+        fc_backoff_note_silence(core, &participant);
+        /* Other peers have the same feeds. */
+        if (++session->loads_lost >= FC_LOADS_LOST_MAX)
+            fc_session_close(core, session, FC_GOODBYE_SILENT, "announces what it does not serve");
+    }
 }
 
 void fc_catchup_schedule(struct fc_core *core)
 {
     fc_paused_restore(core);
-    end_stalled_transfers(core);
+    move_stalled_transfers(core);
+    end_silent_transfers(core);
+    fc_catchup_table_sweep(core);
     fc_paused_expire(core, core->now_us);
     /* Look for new transfers only if that was requested (`catchup_due`), or if the wait of some
      * head has ended. */
@@ -295,23 +289,9 @@ void fc_catchup_schedule(struct fc_core *core)
 
     core->catchup_due = false;
     core->catchup_at_us = FC_NEVER;
-    for (uint32_t loading = count_loading(core, nullptr); loading < FC_LOADS_MAX; loading++) {
-        struct candidate next = {};
-        /* Try the peers that are not suspect first, and then the suspect ones. */
-        if (!next_candidate(core, false, &next) && !next_candidate(core, true, &next))
-            return;
-        if (!ensure_slots(core))
-            return;
-        struct fc_catchup *load = find_free_slot(core);
-        if (!load)
-            return; /* the next transfer that ends makes this due again */
-        load->needed_bytes = next.needed_bytes;
-        load->signed_bytes = next.signed_bytes;
-        load->is_update = next.pending->is_pushed;
-        fc_catchup_begin(core, load, next.session, &next.pending->participant,
-                         next.pending->version);
-        if (load->used)
-            core->stall_at_us = fc_earlier(core->stall_at_us,
-                                           fc_catchup_stalls_at_us(core, load, FC_RIVAL_FOR_FEED));
-    }
+    start_transfers(core, TRANSFERS_BEFORE_CREDIT);
+    const bool may_start_more = core->budget.transfers >= TRANSFERS_BEFORE_CREDIT;
+    fc_budget_grant(core);
+    if (may_start_more)
+        start_transfers(core, UINT32_MAX);
 }

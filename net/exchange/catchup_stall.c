@@ -1,12 +1,12 @@
-/* Decides when an update's transfer has stalled, and should move to another peer (protocol.md,
- * "Leaving a peer that stalls").
+/* Decides when a transfer has stalled, and should move to another peer (protocol.md, "Leaving a
+ * peer that stalls").
  *
- * A large version is fetched from whichever peer offers it first. Without this rule, that peer
- * could hold it back by silence, by dripping, or by sending rubbish. */
+ * A feed is fetched from whichever peer offers it first. Without this rule, that peer could hold it
+ * back by silence, by dripping, or by sending rubbish. */
 #include "net/exchange/catchup.h"
 
+#include "net/session/line.h"
 #include "net/session/peer.h"
-#include "net/session/pending.h"
 
 bool fc_catchup_is_suspect(const struct fc_core *core, const struct fc_session *session)
 {
@@ -14,52 +14,69 @@ bool fc_catchup_is_suspect(const struct fc_core *core, const struct fc_session *
     return failed_us != 0 && core->now_us - failed_us < FC_SUSPECT_US;
 }
 
-/* The time that a transfer gets even if nothing arrives. If the other peer only wants the slot, the
- * sender may be the feed's one source. The time then doubles with each move, so that a slow but
- * honest publisher eventually gets through. It must not double if the other peer has the same feed:
- * colluders that stall in turn could otherwise outlast any audit of an honest hub. */
+/* The time that a transfer gets even if nothing arrives. It must not grow with each move against a
+ * peer that is not suspect: colluders that stall in turn could then outlast any audit of an honest
+ * hub. An update gets longer than a new feed, because its sender serves its peers in turns. */
 static uint64_t base_allowance_us(const struct fc_core *core, const struct fc_catchup *load,
-                                  enum fc_rival rival)
+                                  bool is_rival_suspect)
 {
-    uint64_t allowance_us = FC_STALL_SUSPECT_US;
-    if (rival == FC_RIVAL_FOR_SLOT)
-        allowance_us <<= fc_backoff_moves(core, &load->participant);
-    if (allowance_us < FC_STALL_US && !fc_catchup_is_suspect(core, load->session))
-        return FC_STALL_US;
-    return allowance_us;
+    if (is_rival_suspect)
+        return (uint64_t)FC_STALL_FALLBACK_US << fc_backoff_moves(core, &load->participant);
+    if (fc_catchup_is_suspect(core, load->session))
+        return FC_STALL_SUSPECT_US;
+    return load->is_update ? FC_STALL_US : FC_STALL_NEW_US;
+}
+
+/* The speed that is asked of the sender. Where nothing is urgent, a small share of what the line is
+ * known to carry is enough. Each move halves the speed, because the next peer may be no faster. */
+static uint64_t asked_bytes_per_s(const struct fc_core *core, const struct fc_catchup *load,
+                                  bool is_rival_suspect)
+{
+    uint64_t speed = FC_STALL_BYTES_PER_S;
+    if (!load->is_update || is_rival_suspect) {
+        const uint64_t quarter = fc_line_peak(core) / 4;
+        const uint64_t total = quarter > FC_SLOW_BYTES_PER_S ? quarter : FC_SLOW_BYTES_PER_S;
+        speed = fc_earlier(speed, total / core->budget.senders);
+    }
+    return (speed >> fc_backoff_moves(core, &load->participant)) + 1;
 }
 
 /* All that the sender has sent earns time, because its other transfers share the link. It earns no
- * more than those feeds hold by their signed heads, or rubbish would earn time without end. Each
- * move halves the speed that is asked for, because it may be this node's own line that is slow. */
-static uint64_t earned_us(const struct fc_core *core, const struct fc_catchup *load)
+ * more than those feeds hold by their signed heads, or rubbish would earn time without end. */
+static uint64_t earning_bytes(const struct fc_core *core, const struct fc_catchup *load)
 {
+    const struct fc_session *sender = load->session;
     uint64_t signed_bytes = 0;
     for (uint32_t i = 0; i < core->load_count; i++)
-        if (core->loads[i].used && core->loads[i].session == load->session)
-            signed_bytes += fc_earlier(core->loads[i].signed_bytes, UINT32_MAX);
-    const uint64_t received = load->session->bytes_in - load->session_bytes_before;
-    const uint64_t halvings =
-        fc_earlier(fc_backoff_moves(core, &load->participant), FC_STALL_HALVINGS);
-    return fc_earlier(received, signed_bytes) * FC_SECOND_US / (FC_STALL_BYTES_PER_S >> halvings);
+        if (core->loads[i]->session == sender)
+            signed_bytes += fc_earlier(core->loads[i]->signed_bytes, UINT32_MAX);
+    return fc_earlier(sender->bytes_in + sender->unread_bytes - load->session_bytes_before,
+                      signed_bytes);
 }
 
 uint64_t fc_catchup_stalls_at_us(const struct fc_core *core, const struct fc_catchup *load,
-                                 enum fc_rival rival)
+                                 bool is_rival_suspect)
 {
-    if (!load->is_update)
-        return FC_NEVER;
-    return load->begun_us + base_allowance_us(core, load, rival) + earned_us(core, load);
+    const uint64_t base_us = load->begun_us + base_allowance_us(core, load, is_rival_suspect);
+    return base_us + (earning_bytes(core, load) * FC_SECOND_US /
+                      asked_bytes_per_s(core, load, is_rival_suspect));
 }
 
-/* A block holds at least one document, which may take a slow publisher longer than FC_BLOCK_US. So
- * an update that has failed gets twice, and then four times as long. A peer that is merely silent
- * gains nothing by that, because the allowance above still applies. */
-uint64_t fc_catchup_block_timeout_us(const struct fc_core *core, const struct fc_catchup *load)
+bool fc_catchup_is_slow(const struct fc_core *core, const struct fc_catchup *load)
 {
-    if (!load->is_update)
-        return FC_BLOCK_US;
-    return (uint64_t)FC_BLOCK_US << fc_earlier(fc_backoff_doublings(core, &load->participant), 2);
+    const uint64_t took_s = (core->now_us - load->begun_us) / FC_SECOND_US;
+    return load->bytes_in < took_s * FC_SLOW_BYTES_PER_S && load->deadline_us != FC_NEVER &&
+           !fc_line_excuses(core, load->heard_us);
+}
+
+/* A block holds at least one document, and a publisher whose uplink is busy may take longer than
+ * FC_BLOCK_US to begin it. So an update that has failed gets twice, and then four times as long. A
+ * peer that is merely silent gains nothing by that, because the allowance above still applies. */
+void fc_catchup_await_block(const struct fc_core *core, struct fc_catchup *load)
+{
+    const uint32_t failures = load->is_update ? fc_backoff_doublings(core, &load->participant) : 0;
+    load->heard_us = core->now_us;
+    load->deadline_us = core->now_us + ((uint64_t)FC_BLOCK_US << fc_earlier(failures, 2));
 }
 
 bool fc_catchup_is_offered(const struct fc_core *core, const struct fc_session *session,

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "net/exchange/accept.h"
+#include "net/session/backlog.h"
 #include "net/session/cursor.h"
 #include "net/session/declined.h"
 #include "net/session/holding.h"
@@ -23,6 +24,7 @@ struct fc_compare {
     bool listing; /* items are asked for, from above `after` on */
     bool looked;  /* `own` has been made */
     bool more;
+    bool has_waited; /* it is paused for another peer's backlog, which may bring what is lacking */
     bool is_current; /* see struct fc_sync */
     struct fc_riblt_item after;
     struct fc_riblt_item *lacking;
@@ -96,7 +98,7 @@ static void send_ask(struct fc_core *core, struct fc_session *session, bool tall
         message.compare.after = fc_span(compare->after.b, sizeof compare->after.b);
     fc_state_digests(core, &message.compare.heads, &message.compare.records);
     sync->state = FC_SYNC_COMPARING;
-    sync->deadline_us = core->now_us + FC_ANSWER_US;
+    fc_cursor_await_answer(core, session);
     fc_session_send(core, session, &message);
 }
 
@@ -143,8 +145,31 @@ static void ask_items(struct fc_core *core, struct fc_session *session)
                                    compare->asked * sizeof *compare->lacking)}};
     sync->auditing = false; /* from here on this node is not in sync with the peer */
     sync->state = FC_SYNC_FETCHING;
-    sync->deadline_us = core->now_us + FC_ANSWER_US;
+    fc_cursor_await_answer(core, session);
     fc_session_send(core, session, &message);
+}
+
+/* Much that is lacking is a backlog. Its heads need room in the pending list. */
+static bool may_ask_items(struct fc_core *core, struct fc_session *session)
+{
+    const struct fc_compare *compare = session->sync.compare;
+    if (compare->count - compare->done <= FC_BACKLOG_ROWS || session->sync.may_find)
+        return true;
+    if (!fc_pending_has_room(session) || !fc_backlog_may_ask(core, session))
+        return false;
+    fc_backlog_claim(core, session);
+    return true;
+}
+
+static void ask_items_or_pause(struct fc_core *core, struct fc_session *session)
+{
+    if (may_ask_items(core, session)) {
+        ask_items(core, session);
+        return;
+    }
+    session->sync.auditing = false;
+    session->sync.state = FC_SYNC_PAUSED;
+    session->sync.compare->has_waited = session->sync.wait.is_waiting;
 }
 
 static void end(struct fc_core *core, struct fc_session *session)
@@ -207,6 +232,7 @@ static void fetch(struct fc_core *core, struct fc_session *session,
     if (err != FC_OK)
         core->err = err;
     compare->count = fc_declined_filter(session, &compare->key, compare->lacking, compare->count);
+    fc_holding_put_heads_last(compare->lacking, compare->count);
     compare->shared += compare->listing ? here : 0;
     if (!compare->listing)
         compare->ahead = here;
@@ -224,30 +250,62 @@ static void fetch(struct fc_core *core, struct fc_session *session,
         sync->deadline_us = core->now_us + FC_AUDIT_WAIT_US;
     } else {
         compare->found += compare->count;
-        ask_items(core, session);
+        ask_items_or_pause(core, session);
     }
+}
+
+/* Forgets the items that have been fetched, or have come by themselves. */
+static bool drop_arrived(struct fc_core *core, struct fc_compare *compare)
+{
+    uint32_t here;
+    enum fc_err err;
+    if (!look(core, compare))
+        return false;
+    compare->count -= compare->done;
+    memmove(compare->lacking, compare->lacking + compare->done,
+            compare->count * sizeof *compare->lacking);
+    compare->done = 0;
+    compare->count =
+        fc_holding_lacking(&compare->own, compare->lacking, compare->count, &here, &err);
+    fc_holding_put_heads_last(compare->lacking, compare->count);
+    fc_holding_finish(&compare->own);
+    if (err != FC_OK)
+        core->err = err;
+    return err == FC_OK;
+}
+
+void fc_compare_resume(struct fc_core *core, struct fc_session *session)
+{
+    struct fc_compare *compare = session->sync.compare;
+    if (session->sync.again) { /* the cursor went back meanwhile */
+        end(core, session);
+        return;
+    }
+    if (!may_ask_items(core, session)) {
+        compare->has_waited = compare->has_waited || session->sync.wait.is_waiting;
+        return;
+    }
+    if (compare->has_waited && !drop_arrived(core, compare))
+        return;
+    if (compare->done == compare->count)
+        go_on(core, session);
+    else
+        ask_items(core, session);
 }
 
 void fc_compare_waited(struct fc_core *core, struct fc_session *session)
 {
     struct fc_sync *sync = &session->sync;
     struct fc_compare *compare = sync->compare;
-    uint32_t here;
-    enum fc_err err;
     if (core->now_us < sync->deadline_us)
         return;
     if (sync->again) { /* the cursor went back meanwhile */
         end(core, session);
         return;
     }
-    if (!look(core, compare))
+    if (!drop_arrived(core, compare))
         return;
-    compare->count =
-        fc_holding_lacking(&compare->own, compare->lacking, compare->count, &here, &err);
-    fc_holding_finish(&compare->own);
-    if (err != FC_OK) {
-        core->err = err;
-    } else if (compare->count == 0) {
+    if (compare->count == 0) {
         end(core, session);
     } else {
         compare->found += compare->count;
@@ -405,7 +463,7 @@ void fc_compare_records(struct fc_core *core, struct fc_session *session,
     } else if (fc_accept_records(core, session, indexes, records, count)) {
         compare->done += looked;
         if (compare->done < compare->count && !sync->again)
-            ask_items(core, session);
+            ask_items_or_pause(core, session);
         else
             go_on(core, session);
     }

@@ -36,6 +36,9 @@ void fc_compare_records(struct fc_core *core, struct fc_session *session,
 /* Continues a comparison that is waiting for missing records to arrive on their own. */
 void fc_compare_waited(struct fc_core *core, struct fc_session *session);
 
+/* Continues a paused comparison, if its records may be requested now. */
+void fc_compare_resume(struct fc_core *core, struct fc_session *session);
+
 /* Frees the session's comparison, if any. */
 void fc_compare_drop(struct fc_session *session);
 

@@ -122,7 +122,7 @@ bool fc_push_one(void *ctx, const struct fc_key *key, const struct fc_arrival *a
     struct fc_wire_mark mark = {own.epoch, session->told, arrival->index};
     if (mark.prev > mark.index)
         mark.prev = mark.index;
-    if (session->deferred) /* the announcement will move it */
+    if (fc_session_holds_marks(session))
         mark.index = mark.prev;
     session->told = mark.index;
     session->pushed = arrival->index;

@@ -99,11 +99,14 @@ static void begin(struct fc_core *core, struct fc_session *session, const struct
     struct fc_served *served = served_find(session, asked->id);
     if (!served)
         served = served_new(core, session);
-    if (!served)
-        return; /* more at once than any honest peer asks for */
+    if (!served) { /* more at once than any honest peer asks for */
+        fc_core_limit(core, "served-limit", FC_SERVED_MAX);
+        return;
+    }
     *served = *asked;
     served->used = served->first = true;
     served->answered_us = core->now_us;
+    served->plain_bytes = FC_BLOCK_OPEN_BYTES;
     served->mode = served->since == 0 ? FC_MODE_WHOLE : FC_MODE_CHANGES;
     core->serve_due = true;
 }
@@ -179,7 +182,7 @@ static enum fc_err read(struct fc_core *core, struct fc_session *session, struct
                                      &served->at, FC_BLOCK_BYTES, &at->items, &at->frames, through);
     else if (err == FC_OK)
         err = fc_replica_read_changes(core->config.replica, &served->participant, served->since,
-                                      &served->at, FC_BLOCK_OPEN_BYTES, &at->items, &at->frames,
+                                      &served->at, served->plain_bytes, &at->items, &at->frames,
                                       through);
     if (err == FC_OK && at->items.len != 0)
         err = fc_block_pack(codec, fc_buf_span(&at->items), &at->packed_items);
@@ -189,6 +192,23 @@ static enum fc_err read(struct fc_core *core, struct fc_session *session, struct
         return fc_block_pack(codec, fc_buf_span(&at->frames), &at->packed_frames);
     fc_block_keep(fc_buf_span(&at->frames), &at->packed_frames);
     return fc_buf_check(&at->packed_frames);
+}
+
+static enum fc_err read_to_size(struct fc_core *core, struct fc_session *session,
+                                struct fc_served *served, struct filling *at, bool *through)
+{
+    const struct fc_resume from = served->at;
+    enum fc_err err = read(core, session, served, at, through);
+    if (err != FC_OK || (session->wide && served->mode == FC_MODE_WHOLE) ||
+        !fc_served_shrinks(served, at->items.len + at->frames.len,
+                           at->packed_items.len + at->packed_frames.len))
+        return err;
+    served->at = from;
+    fc_buf_clear(&at->items);
+    fc_buf_clear(&at->frames);
+    fc_buf_clear(&at->packed_items);
+    fc_buf_clear(&at->packed_frames);
+    return read(core, session, served, at, through);
 }
 
 /* FC_E_GAP also where what changed since a rest's beginning could not follow it. */
@@ -222,7 +242,7 @@ static enum fc_err fill(struct fc_core *core, struct fc_session *session, struct
         err = announce(replica, served, &feed, block);
     block->mode = served->mode;
     if (err == FC_OK)
-        err = read(core, session, served, at, &through);
+        err = read_to_size(core, session, served, at, &through);
     if (err == FC_OK && through)
         block->done = pass_done(served, feed.version);
     if ((err == FC_OK && (block->done || served->first)) || err == FC_E_GAP) {

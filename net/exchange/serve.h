@@ -9,6 +9,9 @@
 enum {
     FC_SERVED_MAX = 16,                        /* feeds served to one peer at once */
     FC_SERVED_STEP_BYTES = 2 * FC_BLOCK_BYTES, /* fc_serve_run stops after about this much */
+    /* Blocks that are compressed as a whole are about this large at most. The peer's other messages
+     * wait behind a block, for four seconds at 256 kbit/s. */
+    FC_PACKED_BLOCK_BYTES = 128 * 1024,
 };
 
 /* A feed that is being sent to the peer in blocks. The peer grants credit for each block.
@@ -25,14 +28,26 @@ struct fc_served {
     enum fc_wire_mode mode; /* such as the whole feed, or only its changes */
     struct fc_resume at;    /* the position at which the next block starts */
     uint32_t credit;        /* blocks that may still be sent */
+    size_t plain_bytes;     /* what the next block is filled with, before it is compressed */
 
     /* If the transfer is of one large version (serve_large.h), `large.version` is not 0. */
     struct fc_large_version large;
-    size_t plain_bytes;    /* what the next block is filled with, before it is compressed */
     bool may_be_large;     /* that has yet to be decided */
     bool has_sent_entries; /* only the last, empty block is left */
     uint64_t answered_us;  /* when the last block was sent, or else the request arrived */
 };
+
+/* How well documents compress shows only afterwards. If a block has turned out too large, this
+ * lowers `plain_bytes` and returns true; the block is then made once more. */
+static inline bool fc_served_shrinks(struct fc_served *served, uint64_t plain_bytes,
+                                     uint64_t packed_bytes)
+{
+    if (packed_bytes <= FC_PACKED_BLOCK_BYTES + (FC_PACKED_BLOCK_BYTES / 4))
+        return false;
+    served->plain_bytes =
+        (size_t)(fc_earlier(plain_bytes, FC_BLOCK_OPEN_BYTES) * FC_PACKED_BLOCK_BYTES / packed_bytes) + 1;
+    return true;
+}
 
 /* Sends one page of this node's arrival log, the numbered list of the records that it has accepted.
  * The page starts above the number `after`. */

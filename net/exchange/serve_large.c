@@ -35,7 +35,6 @@ void fc_serve_large_choose(struct fc_core *core, const struct fc_session *sessio
     if (fc_core_store_failed(core, err) || err != FC_OK)
         return;
     served->large = large;
-    served->plain_bytes = FC_BLOCK_OPEN_BYTES;
 }
 
 /* -- turns ------------------------------------------------------------------------------------- */
@@ -141,19 +140,14 @@ static void finish_plain_block(struct fc_version_block *plain)
     fc_buf_finish(&plain->frames);
 }
 
-/* Makes the next block, and caches it unless documents are missing that may yet arrive. How well
- * documents compress shows only afterwards, so a block that turns out too large is made once more
- * from fewer, and so are the blocks after it. */
+/* Makes the next block, and caches it unless documents are missing that may yet arrive. */
 static enum fc_err make_block(struct fc_core *core, struct fc_served *served,
                               const struct fc_block_id *id, struct fc_packed_block *out)
 {
     struct fc_version_block plain = {};
     enum fc_err err = pack_block(core, served, &plain, out);
-    const uint64_t packed_bytes = out->items.len + out->frames.len;
-    if (err == FC_OK && packed_bytes > FC_LARGE_BLOCK_BYTES + FC_LARGE_BLOCK_BYTES / 4) {
-        const uint64_t plain_bytes =
-            fc_earlier(plain.items.len + plain.frames.len, FC_BLOCK_OPEN_BYTES);
-        served->plain_bytes = (size_t)(plain_bytes * FC_LARGE_BLOCK_BYTES / packed_bytes) + 1;
+    if (err == FC_OK && fc_served_shrinks(served, plain.items.len + plain.frames.len,
+                                          out->items.len + out->frames.len)) {
         finish_plain_block(&plain);
         fc_packed_block_finish(out);
         err = pack_block(core, served, &plain, out);

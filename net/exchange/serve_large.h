@@ -11,9 +11,6 @@
 enum {
     FC_TURNS = 64,                 /* peers that have a turn at once */
     FC_TURN_US = 5 * FC_SECOND_US, /* a turn ends with MORE, or after this time */
-    /* Blocks are about this large at most, compressed. A peer cannot see a block progress, and one
-     * of this size arrives within its timeout even at 100 kbit/s. */
-    FC_LARGE_BLOCK_BYTES = 128 * 1024,
     /* A waiting peer is sent an empty block this often, because it gives up after FC_BLOCK_US. */
     FC_WAITING_BLOCK_US = 10 * FC_SECOND_US,
 };

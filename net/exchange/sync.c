@@ -6,7 +6,9 @@
 #include "net/exchange/accept.h"
 #include "net/exchange/compare.h"
 #include "net/exchange/findings.h"
+#include "net/session/backlog.h"
 #include "net/session/cursor.h"
+#include "net/session/line.h"
 #include "net/session/peer.h"
 #include "net/session/state_digest.h"
 #include "net/session/table.h"
@@ -65,7 +67,7 @@ static void ask_page(struct fc_core *core, struct fc_session *session)
     sync->needed = false;
     sync->again = false;
     sync->asked_us = core->now_us;
-    sync->deadline_us = core->now_us + FC_ANSWER_US;
+    fc_cursor_await_answer(core, session);
     fc_session_send(core, session, &message);
 }
 
@@ -101,23 +103,49 @@ static void run_audit(struct fc_core *core)
     }
 }
 
-/* Whether something is to be asked of the peer now. */
-static bool is_due(const struct fc_core *core, const struct fc_session *session)
+static uint64_t unread_rows(const struct fc_sync *sync)
+{
+    return sync->needed && sync->index > sync->reached ? sync->index - sync->reached : 0;
+}
+
+/* Whether something is to be asked of the peer now. The audit of a hub does not wait for a backlog,
+ * because its link is brief, and the reader may be the very hub that withholds. */
+static bool is_due(struct fc_core *core, struct fc_session *session)
 {
     const struct fc_sync *sync = &session->sync;
     if (session->state != FC_SESSION_OPEN || sync->state != FC_SYNC_IDLE ||
         !fc_pending_has_room(session) || (core->now_us < sync->not_before_us && !session->active))
         return false;
+    if (unread_rows(sync) > FC_BACKLOG_ROWS && !sync->may_find)
+        return fc_backlog_may_ask(core, session);
     return sync->needed || (sync->audit && fc_cursor_is_synced(session));
+}
+
+/* Whether most of the unread rows are likely to be held, so that a comparison is shorter than their
+ * pages. Other peers may have sent them while this one waited. And a peer that adds many rows to a
+ * log that is no longer than ours is catching up with what we have. */
+static bool is_gap_mostly_held(const struct fc_core *core, const struct fc_session *session)
+{
+    const struct fc_sync *sync = &session->sync;
+    const uint64_t own_index = fc_replica_arrival_mark(core->config.replica).index;
+    const uint64_t rows = unread_rows(sync);
+    if (rows > FC_BACKLOG_ROWS && rows > fc_earlier(own_index / 16, FC_SYNC_GAP_ROWS) &&
+        sync->index <= own_index)
+        return true;
+    if (sync->wait.is_waiting &&
+        own_index >= sync->wait.own_index + fc_earlier(rows / 4, FC_SYNC_GAP_ROWS))
+        return true;
+    return sync->asked_us == 0 && sync->reached == 0 && is_mostly_held(core, sync);
 }
 
 static void ask(struct fc_core *core, struct fc_session *session)
 {
     struct fc_sync *sync = &session->sync;
     sync->overdue_us = 0;
-    /* Other bootstrap peers may have sent most of its log while this one waited. */
-    if (session->first_sync && sync->asked_us == 0 && sync->reached == 0)
-        sync->compare_first = is_mostly_held(core, sync);
+    sync->compare_first = sync->compare_first || is_gap_mostly_held(core, session);
+    /* A comparison takes the turn only once it has found a backlog, unless one is likely. */
+    if (sync->wait.is_waiting || (!sync->compare_first && unread_rows(sync) > FC_BACKLOG_ROWS))
+        fc_backlog_claim(core, session);
     sync->auditing = !sync->needed;
     if (sync->auditing && sync->compared_us == 0) { /* news may have settled it since the hello */
         enum fc_state known = said_state(core, session);
@@ -177,13 +205,16 @@ void fc_sync_run(struct fc_core *core)
 {
     uint32_t under_way = 0;
     run_audit(core);
+    fc_backlog_review(core);
     for (struct fc_session *session = fc_sessions_next_awake(core, 0); session;
          session = fc_sessions_next_awake(core, session->place + 1)) {
         if (session->state != FC_SESSION_OPEN || session->sync.state == FC_SYNC_IDLE)
             continue;
         if (session->sync.state == FC_SYNC_WAITING)
             fc_compare_waited(core, session);
-        else if (core->now_us >= session->sync.deadline_us)
+        else if (session->sync.state == FC_SYNC_PAUSED)
+            fc_compare_resume(core, session);
+        else if (fc_line_times_out(core, session->sync.requested_us, &session->sync.deadline_us))
             give_up(core, session);
         else /* one that takes its time over a page must not keep the others waiting */
             under_way += core->now_us - session->sync.asked_us < FC_ANSWER_US;

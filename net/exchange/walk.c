@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "net/exchange/catchup_budget.h"
 #include "store/util/list.h"
 
 enum { CHILDREN_MAX = 256 };
@@ -35,7 +36,7 @@ void fc_walk_ask(struct fc_core *core, struct fc_catchup *load)
     if (prefixes.failed)
         core->err = FC_E_NOMEM;
     message.walk.prefixes = (struct fc_wire_list){load->asked, fc_buf_span(&prefixes)};
-    load->deadline_us = core->now_us + FC_BLOCK_US;
+    fc_catchup_await_block(core, load);
     fc_session_send(core, load->session, &message);
     fc_buf_finish(&prefixes);
 }
@@ -51,6 +52,7 @@ enum fc_err fc_walk_begin(struct fc_core *core, struct fc_catchup *load)
     load->queue_count = load->asked = 0;
     load->whole = load->rest = load->sound = false;
     load->head_hash = (struct fc_hash){{0}};
+    fc_budget_update(core, load);
     enum fc_err err =
         fc_load_begin(core->config.replica, &load->participant, FC_LOAD_WALK, &load->load);
     if (err == FC_OK && enqueue(core, load, &root, 1) && core->err == FC_OK)

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "net/session/line.h"
 #include "store/core/replica/damage.h"
 
 struct fc_want_request {
@@ -10,7 +11,7 @@ struct fc_want_request {
     uint64_t id;
     struct fc_session *session;
     uint32_t count;
-    uint64_t deadline_us;
+    uint64_t asked_us, deadline_us;
     struct fc_want *wants; /* while used */
 };
 
@@ -161,6 +162,7 @@ static bool ask(struct fc_core *core, struct fc_want_request *request)
                                             .id = message.want.id,
                                             .session = session,
                                             .count = kept,
+                                            .asked_us = core->now_us,
                                             .deadline_us = core->now_us + FC_ANSWER_US,
                                             .wants = wants};
         core->want_turn = place;
@@ -181,8 +183,9 @@ void fc_want_run(struct fc_core *core)
         return;
     }
     for (int i = 0; i < FC_WANTS_MAX; i++) {
-        if (core->wants[i].used && core->wants[i].deadline_us <= core->now_us) {
-            end(&core->wants[i]);
+        struct fc_want_request *request = &core->wants[i];
+        if (request->used && fc_line_times_out(core, request->asked_us, &request->deadline_us)) {
+            end(request);
             later(core);
         }
     }
@@ -257,7 +260,7 @@ void fc_want_contents(struct fc_core *core, struct fc_session *session,
     *request = (struct fc_want_request){0};
     bool progress = false;
     bool taken = take(core, session, &asked, &message->contents, &progress);
-    uint64_t asked_us = asked.deadline_us - FC_ANSWER_US;
+    uint64_t asked_us = asked.asked_us;
     end(&asked);
     if (core->err != FC_OK)
         return;

@@ -50,6 +50,37 @@ struct fc_heard {
     } witnesses[FC_CLOCK_WITNESSES];
 };
 
+enum { FC_LINE_SLOTS = 10 };
+
+/* See net/session/line.h. */
+struct fc_line {
+    uint64_t slot;                      /* the latest tenth of a second in which data has arrived */
+    uint64_t slot_bytes[FC_LINE_SLOTS]; /* a ring */
+    uint64_t total_bytes;
+    uint64_t peak, peak_us; /* the best second's bytes, and its end */
+    uint64_t progress_us;   /* when a part of a long message last arrived; 0: never */
+    uint64_t idle_at_us;    /* unless more arrives */
+};
+
+/* See net/session/backlog.h. */
+struct fc_backlog {
+    struct fc_session *reader;   /* NULL: no backlog is being read */
+    struct fc_session *reporter; /* the last reader to send new records; or NULL */
+    uint64_t lease_us;           /* until then, the other peers wait */
+};
+
+/* See net/exchange/catchup_budget.h. */
+struct fc_budget {
+    uint64_t in_flight_bytes;
+    uint32_t transfers, senders; /* that are still receiving, and their peers */
+    uint32_t credit_next;        /* whose turn it is */
+    /* Of recent transfers, [0] for new feeds and [1] for updates: what the heads let expect, and
+     * what came. */
+    struct fc_size_record {
+        uint64_t expected_bytes, received_bytes;
+    } sizes[2];
+};
+
 struct fc_core {
     struct fc_core_config config;
     struct fc_listed *listed; /* config.bootstrap_count of them: net/session/listed_peers.h */
@@ -117,14 +148,20 @@ struct fc_core {
     uint64_t replaced_links;        /* see struct fc_core_status */
     struct fc_branch_check *branch; /* net/core/branch_check.h; NULL: none is running */
 
-    struct fc_catchup *loads; /* FC_LOADS_MAX, made when first needed */
-    uint32_t load_count;
-    struct fc_paused *paused; /* as many, likewise */
+    struct fc_line line;
+    struct fc_backlog backlog;
+    struct fc_budget budget;
+    uint64_t review_at_us; /* see fc_core_review_at */
+
+    struct fc_catchup **loads;         /* net/exchange/catchup_table.c */
+    struct fc_catchup **loads_by_feed; /* likewise */
+    uint32_t load_count, load_cap;
+    struct fc_paused *paused; /* FC_PAUSED_MAX, made when first needed */
     uint32_t paused_count;
     struct fc_backoff *backoffs;
     uint32_t backoff_count, backoff_cap;
     uint64_t next_id;
-    bool catchup_due; /* a slot came free, or something to load came up */
+    bool catchup_due; /* the budget has room, or something to load came up */
     uint64_t catchup_at_us;
     uint64_t stall_at_us;   /* when the next transfer runs out of its allowance */
     uint32_t catchup_next;  /* whose turn it is */
@@ -167,6 +204,12 @@ static inline void fc_core_limit(void *ctx, const char *code, uint64_t value)
     const struct fc_core_observer *observer = &((struct fc_core *)ctx)->config.observer;
     if (observer->limit)
         observer->limit(observer->ctx, code, value);
+}
+
+/* Makes the core step by then, and look again at the requests that wait for room on the line. */
+static inline void fc_core_review_at(struct fc_core *core, uint64_t at_us)
+{
+    core->review_at_us = fc_earlier(core->review_at_us, at_us);
 }
 
 /* True for an error of the store: core->err is set and ends the step. False for errors that a

@@ -150,6 +150,12 @@ static void refetch_evicted(struct fc_core *core, struct fc_session *session)
     session->sync.needed = session->sync.compare_first = true;
 }
 
+void fc_cursor_await_answer(const struct fc_core *core, struct fc_session *session)
+{
+    session->sync.requested_us = core->now_us;
+    session->sync.deadline_us = core->now_us + FC_ANSWER_US;
+}
+
 void fc_cursor_answered(struct fc_core *core, struct fc_session *session)
 {
     struct fc_sync *sync = &session->sync;

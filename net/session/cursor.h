@@ -40,6 +40,9 @@ void fc_cursor_rewind(struct fc_session *session, uint64_t index);
  * were lost here, or if the rules by which they were validated have changed. */
 void fc_cursor_restart_all(struct fc_core *core);
 
+/* Starts the timeout for the response to a sync request. */
+void fc_cursor_await_answer(const struct fc_core *core, struct fc_session *session);
+
 /* Call this when all records in the response to a sync request have been accepted. It moves the
  * cursor to `sync.page_next`, the end of that response, unless `sync.again` is set. */
 void fc_cursor_answered(struct fc_core *core, struct fc_session *session);

@@ -252,6 +252,19 @@ uint32_t fc_holding_lacking(const struct fc_holding *holding, struct fc_riblt_it
     return kept;
 }
 
+void fc_holding_put_heads_last(struct fc_riblt_item *items, uint32_t count)
+{
+    uint32_t others = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        const struct fc_riblt_item item = items[i];
+        const fc_version version = fc_get_be64(item.b + VERSION_AT);
+        if (fc_version_incarnation(version) <= UINT8_MAX && fc_version_seq(version) <= UINT32_MAX)
+            continue;
+        items[i] = items[others];
+        items[others++] = item;
+    }
+}
+
 struct showing {
     struct fc_replica *replica;
     const struct fc_shown *shown;

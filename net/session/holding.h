@@ -50,6 +50,9 @@ void fc_holding_finish(struct fc_holding *holding);
  * Returns how many; `*here` is how many were held. FC_E_NOMEM comes back in `*err`. */
 uint32_t fc_holding_lacking(const struct fc_holding *holding, struct fc_riblt_item *items,
                             uint32_t count, uint32_t *here, enum fc_err *err);
+/* Moves the items that look like heads behind the others, because a head can be accepted only after
+ * its certificate. A head shows by the small numbers in its version. */
+void fc_holding_put_heads_last(struct fc_riblt_item *items, uint32_t count);
 /* What a comparison has told about a peer. */
 struct fc_shown {
     const struct fc_sip_key *key;

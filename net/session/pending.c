@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "net/session/backlog.h"
 #include "net/session/cursor.h"
 #include "store/core/ledger/frozen.h"
 #include "store/util/list.h"
@@ -173,7 +174,9 @@ bool fc_pending_add(struct fc_core *core, const struct fc_pending_source *from, 
         pending->version = head->version;
     }
     if (wait == FC_WAIT_LOAD) {
-        bool pushed_soon = !session->active && !from->pushed && has_active(core);
+        pending->may_be_borrowed = !from->pushed && fc_backlog_involves(core, session);
+        bool pushed_soon =
+            !session->active && !from->pushed && !pending->may_be_borrowed && has_active(core);
         pending->due_us = pushed_soon ? core->now_us + FC_PUSH_US : 0;
     }
     if (wait == FC_WAIT_TIME) {

@@ -26,7 +26,7 @@ enum {
 enum fc_wait {
     FC_WAIT_RECORD, /* refers to a missing record */
     FC_WAIT_TIME,   /* a future-dated head */
-    FC_WAIT_LOAD,   /* a head whose feed must be caught up */
+    FC_WAIT_LOAD,   /* a head whose feed must be caught up; its signature has been verified */
     FC_WAIT_NEWS,   /* announced but not received */
 };
 
@@ -40,6 +40,7 @@ struct fc_pending {
     uint64_t news;        /* the id of an announced item (struct fc_spread_item) */
     uint64_t due_us;      /* when to retry or fetch it */
     bool is_pushed;       /* the peer sent it without being asked */
+    bool may_be_borrowed; /* a head of a backlog, whose feed other peers are likely to hold too */
     struct fc_span bytes; /* owned */
 };
 

@@ -23,6 +23,7 @@ struct fc_session *fc_session_create(struct fc_core *core, fc_link link, const s
     session->probe_at_us = FC_NEVER;
     session->key = *key;
     session->inbound = inbound;
+    session->heard_us = core->now_us;
     session->greeting_until_us = core->now_us + FC_GREETING_US;
     session->ping_at_us = core->now_us + fc_rng_jitter(&core->rng, FC_PING_US);
     fc_bucket_init(&session->messages, FC_MESSAGES_PER_S, FC_MESSAGES_BURST, core->now_us);

@@ -23,6 +23,7 @@ enum {
     FC_QUESTIONS_BURST = 4096,
     FC_DROPPED_PER_S = 100, /* messages over the limit, before the link is closed */
     FC_DROPPED_BURST = 20000,
+    FC_LOANS_FAILED_MAX = 8, /* feeds that a peer may lack before only its own are asked for */
 };
 
 /* GREETING: hellos under way. CHARTERS: charters differ and are exchanged. OPEN: all else.
@@ -36,13 +37,21 @@ enum fc_session_state {
 
 /* The question that is under way. IDLE: none. ASKED: for a page. COMPARING: for a sketch. WAITING:
  * none, for what a comparison found lacking may come by itself. FETCHING: it did not, and is asked
- * for. */
+ * for. PAUSED: none, for the rest must wait for room or for its turn. */
 enum fc_sync_state {
     FC_SYNC_IDLE,
     FC_SYNC_ASKED,
     FC_SYNC_COMPARING,
     FC_SYNC_WAITING,
     FC_SYNC_FETCHING,
+    FC_SYNC_PAUSED,
+};
+struct fc_backlog_wait { /* net/session/backlog.h */
+    bool is_waiting;
+    uint64_t since_us;
+    uint64_t own_index; /* this node's last arrival when the wait began */
+    /* In a trial, the peer is asked beside a slow reader. 0: it has had none. */
+    uint64_t trial_until_us, trial_total_bytes;
 };
 struct fc_compare; /* net/exchange/compare.c */
 struct fc_sync {
@@ -56,6 +65,7 @@ struct fc_sync {
     bool may_find;          /* an audit of a hub that has made no finding yet (findings.h) */
     uint64_t not_before_us; /* until then, ask nothing unless the link is active */
     uint64_t deadline_us, asked_us;
+    uint64_t requested_us; /* of the latest request; a comparison makes several after `asked_us` */
     uint64_t overdue_us; /* when to ask although no slot is free; 0: it does not wait for that */
     /* Places in the peer's arrival log. */
     uint64_t epoch, reached;          /* the cursor: all up to here is taken in, or pending */
@@ -65,6 +75,7 @@ struct fc_sync {
     uint64_t compared_us;             /* when a comparison ended; 0: never */
     uint64_t audit_turn_us;           /* when it was last chosen for an audit; 0: never */
     struct fc_compare *compare;
+    struct fc_backlog_wait wait;
 };
 
 struct fc_pending; /* net/session/pending.h */
@@ -104,6 +115,7 @@ struct fc_session {
     uint64_t told;   /* of the own log: see struct fc_wire_mark's prev */
     uint64_t pushed; /* the last arrival that was pushed, will be announced, or is held there */
     bool deferred;   /* some above `told` is still to be announced: marks stay below it */
+    bool is_muted;   /* likewise, until a backlog has been read (net/session/backlog.h) */
     bool hole;       /* something was not pushed: a mark has to say so soon */
     bool blocked;
     struct fc_buf *outbox;
@@ -124,7 +136,8 @@ struct fc_session {
     struct fc_served *served; /* FC_SERVED_MAX, made when first needed */
     uint32_t served_next;     /* whose turn it was when a step had sent enough */
     uint64_t turn_until_us;   /* net/exchange/serve_large.h; 0: it has no turn */
-    bool wide;                /* its line had taken all blocks when the peer last asked for more */
+    bool wide;                /* its line is fast, and had room when the peer last asked for more */
+    uint64_t paced_us, paced_bytes; /* the time, and `bytes_out`, from which its speed is taken */
 
     uint64_t ping_at_us, ping_sent_us, ping_nonce;
     uint32_t pings_lost;
@@ -133,7 +146,19 @@ struct fc_session {
     uint64_t probe_at_us; /* net/core/hub_failure_detector.h */
     uint32_t probe_waits;
 
-    uint32_t loads_lost; /* in a row, for want of an answer */
+    uint64_t heard_us;     /* when anything last arrived */
+    uint64_t unread_bytes; /* that have arrived of the next message */
+    struct fc_echo {       /* net/session/line.h */
+        bool is_under_way;
+        uint32_t prompt_count; /* in a row */
+        uint64_t nonce, sent_us, answered_us, next_us;
+        uint64_t took_us, quickest_us; /* of the last answer, and of all */
+    } echo;
+
+    uint32_t loads_lost;      /* in a row, for want of an answer */
+    uint32_t transfers;       /* that are still receiving from it */
+    uint64_t in_flight_bytes; /* its part of the core's */
+    uint32_t loans_left;      /* 0: it is asked only for feeds that it has reported */
     struct fc_bucket messages, bytes;
     struct fc_bucket questions; /* that cost a look at all that is held */
     struct fc_bucket dropped;   /* messages over the limit that are forgiven */
@@ -150,6 +175,11 @@ void fc_session_destroy(struct fc_session *session); /* what others keep of it i
 struct fc_session *fc_session_find(struct fc_core *core, fc_link link);
 struct fc_session *fc_session_of(struct fc_core *core,
                                  const struct fc_key *key); /* open and a member, or NULL */
+/* Whether marks must stay below the records that the peer has not been told of. */
+static inline bool fc_session_holds_marks(const struct fc_session *session)
+{
+    return session->deferred || session->is_muted;
+}
 /* Has the step look at the session: see net/session/table.h. */
 void fc_session_wake(struct fc_session *session);
 /* Asserts that the declared transitions allow it. */

@@ -102,7 +102,7 @@ static struct fc_agenda_entry agenda_entry_of(const struct fc_core *core,
     /* A sync that waits for its turn starts regardless at `overdue_us`. */
     if (sync->overdue_us != 0)
         deadline_us = fc_earlier(deadline_us, sync->overdue_us);
-    if (sync->state != FC_SYNC_IDLE)
+    if (sync->state != FC_SYNC_IDLE && sync->state != FC_SYNC_PAUSED)
         deadline_us = fc_earlier(deadline_us, sync->deadline_us);
     const bool busy = sync->state != FC_SYNC_IDLE || sync->needed || sync->audit;
     if (busy && sync->not_before_us > core->now_us)

@@ -638,6 +638,11 @@ static void run_due(struct fc_view *view, struct fc_registry_place *place)
             fc_registry_disconnect(view, place);
         return;
     }
+    if (due.state == ASKED && view->host.may_be_queued &&
+        view->host.may_be_queued(view->host.ctx, &due.key)) {
+        place->due_us = view->now_us + SECOND_US;
+        return;
+    }
     if (due.state == CONTACT && fc_visits_holds(&view->visits, &due.key)) {
         place->due_us = view->now_us + CROWD_US;
         return;

@@ -58,6 +58,9 @@ struct fc_view_host {
     /* Whether this node has caught up with an open bootstrap peer since the link opened. NULL: that
      * takes no time. */
     bool (*has_synced)(void *ctx, const struct fc_key *key);
+    /* Whether an open peer's answer may be queued behind a long message on this node's line. NULL:
+     * it never is. */
+    bool (*may_be_queued)(void *ctx, const struct fc_key *key);
     uint64_t (*random)(void *ctx, uint64_t below);
     struct fc_key self;
     uint32_t active_max;
