@@ -80,6 +80,12 @@ static void add_backlog(struct fc_results *results, uint32_t node)
     }
 }
 
+static uint64_t missing_record_bytes(const struct fc_results *results, uint32_t node)
+{
+    const struct fc_results_config *config = &results->config;
+    return config->missing_record_bytes ? config->missing_record_bytes(config->ctx, node) : 0;
+}
+
 /* Call when a node has started; `first` is set for its first start. Adds a row if it lacks any
  * delta. */
 void fc_catch_up_begin(struct fc_results *results, uint64_t at_us, uint32_t node, bool first)
@@ -110,6 +116,13 @@ void fc_catch_up_begin(struct fc_results *results, uint64_t at_us, uint32_t node
         }
     }
 
+    /* Comparing stores is slow, and most restarts under churn have no use for the result. */
+    if (first || row.missing > 0)
+        row.record_bytes = missing_record_bytes(results, node);
+    row.missing_bytes += row.record_bytes;
+    if (first)
+        fc_floor_on_join(results, at_us, row.record_bytes);
+
     if (row.missing == 0 || !fc_results_room(results, &results->catch_ups, &results->catch_up_cap,
                                              results->catch_up_count, sizeof row))
         return;
@@ -132,6 +145,7 @@ void fc_catch_up_advance(struct fc_results *results, uint64_t at_us, uint32_t no
         return;
     row->done_us = at_us;
     results->nodes[node].catch_up = 0;
+    results->nodes[node].are_records_counted = false;
 }
 
 /* Removes an open delta from the catch-up of every node that still waits for it. */
@@ -164,7 +178,7 @@ void fc_catch_up_summarize(const struct fc_results *results, struct fc_summary *
         sum_us += took_us;
         if (took_us > max_us)
             max_us = took_us;
-        bytes += row->bytes;
+        bytes += row->received_bytes;
     }
     value[FC_MEASURE_CATCH_UPS] = (double)count;
     if (count == 0)

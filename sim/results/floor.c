@@ -2,11 +2,6 @@
 
 #include "sim/results/priv.h"
 
-void fc_results_registry(struct fc_results *results, uint64_t bytes)
-{
-    results->floor.registry_bytes = bytes;
-}
-
 void fc_results_supersede(struct fc_results *results, uint32_t delta, uint64_t bytes)
 {
     if (delta < results->delta_count)
@@ -38,10 +33,10 @@ uint64_t fc_floor_on_delivery(struct fc_results *results, uint64_t at_us,
     return bytes;
 }
 
-void fc_floor_on_join(struct fc_results *results, uint64_t at_us)
+void fc_floor_on_join(struct fc_results *results, uint64_t at_us, uint64_t record_bytes)
 {
     if (at_us >= results->config.measure_us)
-        results->floor.bytes += results->floor.registry_bytes;
+        results->floor.bytes += record_bytes;
 }
 
 void fc_floor_add_missing(struct fc_results *results, const struct fc_result_delta *delta)

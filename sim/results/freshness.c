@@ -192,7 +192,8 @@ static void count_stale_feeds(const struct census *census, const struct fc_resul
     for (uint32_t i = 0; i < results->open_count; i++) {
         const struct fc_result_delta *oldest = &results->deltas[results->open[i]];
         /* Start only at a delta that is the oldest open one of its feed. */
-        if (oldest->open_older != FC_RESULTS_NONE || !is_origin(results, oldest->node))
+        if (oldest->open_older != FC_RESULTS_NONE ||
+            !is_origin(results, results->feed_host[oldest->feed]))
             continue;
         memset(census->counted, 0, results->words * sizeof *census->counted);
         for (uint32_t at = results->open[i]; at != FC_RESULTS_NONE;

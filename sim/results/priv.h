@@ -36,6 +36,7 @@ struct fc_result_node {
     int32_t latitude_udeg, longitude_udeg;
     bool here; /* named, or up at some time: the numbers of others are those of feeds alone */
     bool up, known, dishonest, left;
+    bool are_records_counted; /* by a recovery, since its last catch-up was completed */
     uint8_t state;
     uint32_t degree;
     uint32_t backlog;  /* deltas published before its first start */
@@ -117,7 +118,9 @@ struct fc_result_catch_up {
     uint32_t published;        /* deltas in the run when the node started */
     uint32_t missing, pending; /* how many of them it lacked then, and lacks now */
     uint64_t at_us, done_us;   /* done_us UINT64_MAX: not finished */
-    uint64_t missing_bytes, bytes;
+    uint64_t missing_bytes;    /* those deltas and `record_bytes` */
+    uint64_t record_bytes;     /* the ledger records and other heads that it lacked */
+    uint64_t received_bytes, sent_bytes; /* of sync traffic */
     bool first; /* the node's first start */
 };
 struct fc_result_overflows { /* how often each limit was exceeded */

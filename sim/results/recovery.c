@@ -33,6 +33,19 @@ static void count_missing(const struct fc_results *results, const struct fc_resu
     }
 }
 
+/* Counts the records that a node lacks if it has just started to catch up. Later, it is not known
+ * how many of them have arrived. A node that restarts before it has caught up counts once. */
+static void count_missing_records(struct fc_results *results, uint32_t node,
+                                  struct fc_recovery *recovery)
+{
+    const struct fc_result_catch_up *catch_up = fc_catch_up_of(results, node);
+    if (!catch_up || catch_up->at_us != recovery->begin_us ||
+        results->nodes[node].are_records_counted)
+        return;
+    recovery->missing_bytes += catch_up->record_bytes;
+    results->nodes[node].are_records_counted = true;
+}
+
 uint32_t fc_recovery_begin(struct fc_results *results, uint64_t at_us)
 {
     struct fc_recoveries *recoveries = &results->recoveries;
@@ -47,9 +60,11 @@ uint32_t fc_recovery_begin(struct fc_results *results, uint64_t at_us)
         if (delta->at_us < at_us)
             count_missing(results, delta, &recovery);
     }
-    for (uint32_t node = 0; node < results->config.nodes; node++)
+    for (uint32_t node = 0; node < results->config.nodes; node++) {
+        count_missing_records(results, node, &recovery);
         if (results->nodes[node].up)
             results->nodes[node].missing_counted_us = at_us;
+    }
 
     share_traffic(recoveries);
     recoveries->list[recoveries->count++] = recovery;

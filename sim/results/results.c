@@ -166,10 +166,8 @@ void fc_results_up(struct fc_results *results, uint64_t at_us, uint32_t node, bo
         return;
     it->up = up;
     it->catch_up = 0;
-    if (up && it->joined_us == UINT64_MAX) {
+    if (up && it->joined_us == UINT64_MAX)
         it->joined_us = at_us;
-        fc_floor_on_join(results, at_us);
-    }
     if (up) {
         fc_catch_up_begin(results, at_us, node, !it->known);
         it->up_since_us = at_us;
@@ -237,7 +235,9 @@ void fc_results_message(struct fc_results *results, uint64_t at_us, uint32_t fro
     interval->bytes[traffic] += bytes;
     results->recoveries.unshared_bytes += (int64_t)bytes;
     if (traffic == FC_TRAFFIC_SYNC && fc_catch_up_of(results, to))
-        fc_catch_up_of(results, to)->bytes += bytes;
+        fc_catch_up_of(results, to)->received_bytes += bytes;
+    if (traffic == FC_TRAFFIC_SYNC && fc_catch_up_of(results, from))
+        fc_catch_up_of(results, from)->sent_bytes += bytes;
     if (at_us < results->config.measure_us)
         return;
     results->bytes_measured[traffic] += bytes;
@@ -378,7 +378,6 @@ uint32_t fc_results_preload(struct fc_results *results, const struct fc_results_
                                                                      .older = FC_RESULTS_NONE};
     set_sizes(&results->deltas[results->delta_count], given);
     results->feed_newest[given->feed] = results->delta_count;
-    fc_results_feed(results, given->feed, given->node);
     return results->delta_count++;
 }
 

@@ -50,6 +50,9 @@ struct fc_results_config {
     uint32_t seeded;         /* the first start of nodes below this number is not a catch-up */
     const char *events_path; /* raw trace, written as it comes; NULL: none */
     bool recounts;           /* the raw trace is kept for sim/results/recount.h */
+    /* What a node that has just started must fetch besides the deltas; NULL: nothing. */
+    uint64_t (*missing_record_bytes)(void *ctx, uint32_t node);
+    void *ctx;
 };
 struct fc_results;
 /* FC_E_NOMEM, FC_E_ARG (no node, more than the maximum), FC_E_IO (events_path). */
@@ -85,8 +88,6 @@ void fc_results_up(struct fc_results *results, uint64_t at_us, uint32_t node, bo
 void fc_results_dishonest(struct fc_results *results, uint32_t node);
 /* When the node first started: 0 if it was seeded, and UINT64_MAX if it has not started yet. */
 uint64_t fc_results_joined_us(const struct fc_results *results, uint32_t node);
-/* Sets the size of the members' records, which a node that joins from now on has to fetch. */
-void fc_results_registry(struct fc_results *results, uint64_t bytes);
 /* It is no member any more: from now on it is wanted for nothing, and what it published itself
  * counts as far as it has come. */
 void fc_results_leave(struct fc_results *results, uint64_t at_us, uint32_t node);

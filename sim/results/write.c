@@ -169,7 +169,8 @@ static void catch_up_rows(const struct fc_results *results, uint32_t *next, stru
         fc_csv_uint(out, row->missing);
         fc_csv_uint(out, row->missing_bytes);
         fc_csv_uint_if(out, row->done_us != UINT64_MAX, row->done_us - row->at_us);
-        fc_csv_uint(out, row->bytes);
+        fc_csv_uint(out, row->received_bytes);
+        fc_csv_uint(out, row->sent_bytes);
         fc_csv_end(out);
     }
 }
@@ -235,7 +236,8 @@ static const struct table tables[] = {
     {"faults.csv", "time_us,what,nodes,end_us,converge_us,missing_bytes,heal_bytes,decision_us",
      fc_results_fault_rows},
     {"periods.csv", FC_PERIOD_COLUMNS, fc_periods_write_rows},
-    {"catchups.csv", "time_us,node,what,missing,missing_bytes,catch_up_us,received_bytes",
+    {"catchups.csv",
+     "time_us,node,what,missing,missing_bytes,catch_up_us,received_bytes,sent_bytes",
      catch_up_rows, true},
     {"bootstrap.csv", FC_ECLIPSE_COLUMNS, fc_eclipse_write_row, true},
     {"states.csv", "time_us,node,state", state_rows},

@@ -28,13 +28,16 @@ enum fc_err fc_delta_sizes_preload(struct fc_run *run, uint32_t feed, uint32_t e
 {
     struct fc_feed_sizes *sizes = &run->feeds[feed].sizes;
     const uint32_t entry_bytes = run->scenario->federation.entry_bytes;
+    const uint32_t head_bytes = fc_world_seeded_head_bytes(run->fleet.world, feed);
     const struct fc_results_delta delta = {.node = fc_fleet_host(&run->fleet, feed),
                                            .feed = feed,
                                            .version = fc_world_last_signed(run->fleet.world, feed),
-                                           .bytes = (uint64_t)entries * entry_bytes};
+                                           .bytes = head_bytes + ((uint64_t)entries * entry_bytes)};
     if (!reserve_entries(sizes, entries))
         return FC_E_NOMEM;
     const uint32_t number = fc_results_preload(run->results, &delta);
+    sizes->head = (struct fc_delta_part){.delta = number, .bytes = head_bytes};
+    sizes->head_version = delta.version;
     for (uint32_t serial = 0; serial < entries; serial++)
         sizes->entries[serial] = (struct fc_delta_part){.delta = number, .bytes = entry_bytes};
     return FC_OK;
@@ -69,6 +72,7 @@ void fc_delta_sizes_publish(struct fc_run *run, const struct fc_publication *pub
     if (!reserve_entries(&feed->sizes, feed->next))
         abort(); /* as in the network, whose events need more memory than this */
     replace(run, &feed->sizes.head, number, (uint32_t)publication->head_bytes);
+    feed->sizes.head_version = publication->version;
     for (uint32_t i = 0; i < publication->count; i++)
         replace(run, &feed->sizes.entries[changes[i].serial], number, changes[i].bytes);
 }

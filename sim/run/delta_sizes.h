@@ -19,6 +19,7 @@ struct fc_feed_sizes {             /* all zero at first */
     struct fc_delta_part *entries; /* by serial; the feed's owner frees it */
     uint32_t entry_cap;
     struct fc_delta_part head;
+    fc_version head_version;
 };
 
 /* One operation of a delta. */
@@ -27,7 +28,7 @@ struct fc_entry_change {
     uint32_t bytes; /* the document without the part that is common to its feed; 0 for a delete */
 };
 
-/* Enters the feed's initial entries. May fail with FC_E_NOMEM. */
+/* Enters a seeded feed's head and initial entries, as one delta. May fail with FC_E_NOMEM. */
 enum fc_err fc_delta_sizes_preload(struct fc_run *run, uint32_t feed, uint32_t entries);
 
 /* Completes `delta` with its sizes, and enters it. `changes` has an element for each operation. */

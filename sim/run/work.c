@@ -46,15 +46,19 @@ static bool remember(struct fc_feed_work *feed, uint32_t serial)
     return true;
 }
 
-/* Workloads may replace and delete the initial entries, and newcomers have to fetch them. */
+/* Workloads may replace and delete the initial entries, and newcomers have to fetch them. They
+ * also have to fetch the head of a feed without entries. */
 static enum fc_err adopt_entries(struct fc_run *run, uint32_t feed)
 {
     struct fc_feed_work *work = &run->feeds[feed];
-    const uint32_t entries = run->fleet.entries[feed];
+    const uint32_t entries = run->fleet.entries ? run->fleet.entries[feed] : 0;
+    const bool has_newcomers = run->total > fc_fleet_first_joiner_feed(&run->fleet);
     for (; work->next < entries; work->next++)
         if (!remember(work, work->next))
             return FC_E_NOMEM;
-    return entries > 0 ? fc_delta_sizes_preload(run, feed, entries) : FC_OK;
+    if (entries > 0)
+        fc_results_feed(run->results, feed, fc_fleet_host(&run->fleet, feed));
+    return entries > 0 || has_newcomers ? fc_delta_sizes_preload(run, feed, entries) : FC_OK;
 }
 
 static void record_feeds(struct fc_run *run, const struct fc_publishers *publishers)
@@ -79,7 +83,8 @@ enum fc_err fc_work_begin(struct fc_run *run)
             return err;
         record_feeds(run, &run->publishers[i]);
     }
-    for (uint32_t feed = 0; run->fleet.entries && feed < run->fleet.feeds; feed++)
+    const bool has_heads = run->fleet.world && scenario->federation.start == FC_START_SEEDED;
+    for (uint32_t feed = 0; has_heads && feed < run->fleet.feeds; feed++)
         if (adopt_entries(run, feed) != FC_OK)
             return FC_E_NOMEM;
     for (uint32_t i = 0; i < scenario->workload_count; i++)

@@ -497,10 +497,6 @@ void fc_world_describe(struct fc_world *world, uint32_t index)
     struct fc_buf record = {0};
     fc_world_descriptor(world, node, &record);
     must_hand_in(world, index, &record);
-    struct fc_participant member;
-    if (fc_ledger_participant(fc_replica_ledger(node->replica), &node->participant, &member) ==
-        FC_OK)
-        world->registry_bytes += member.certificate->record.bytes.len + record.len;
     fc_buf_finish(&record);
     if (index < world->config.feeds && node->counter == 0)
         /* refused if it is revoked already; a closed gate leaves it to periodic_signing.h */

@@ -96,7 +96,13 @@ bool fc_world_is_admitted(const struct fc_world *world, uint32_t node)
     return world->nodes[node]->up && world->nodes[node]->described;
 }
 
-uint64_t fc_world_registry_bytes(const struct fc_world *world)
+uint32_t fc_world_seeded_head_bytes(const struct fc_world *world, uint32_t owner)
 {
-    return world->registry_bytes;
+    struct fc_buf record = {};
+    bool has_ops;
+    enum fc_err err = fc_replica_head(world->seeded, &world->nodes[owner]->participant, &record,
+                                      nullptr, &has_ops);
+    const uint32_t bytes = err == FC_OK ? (uint32_t)record.len : 0;
+    fc_buf_finish(&record);
+    return bytes;
 }

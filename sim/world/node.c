@@ -308,12 +308,10 @@ static enum fc_err add_member(struct fc_world *world, struct fc_replica *replica
     node->g = 1;
     fc_world_certificate(world, node, &record);
     enum fc_err err = fc_replica_add_record(replica, fc_buf_span(&record));
-    world->registry_bytes += record.len;
     fc_buf_clear(&record);
     if (err == FC_OK && !node->hosted) {
         fc_world_descriptor(world, node, &record);
         err = fc_replica_add_record(replica, fc_buf_span(&record));
-        world->registry_bytes += record.len;
     }
     node->described = true;
     fc_buf_finish(&record);

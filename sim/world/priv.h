@@ -85,7 +85,6 @@ struct fc_world {
     bool seeding; /* the stores that all start with are being made */
     struct fc_replica *seeded; /* what the first `seeded_count` nodes start with; or NULL */
     uint32_t seeded_count;
-    uint64_t registry_bytes; /* the first certificate and descriptor of each member so far */
 
     struct fc_sign_key governors[FC_GOVERNORS_MAX]; /* ascending by public key */
     uint32_t governor_count;

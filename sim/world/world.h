@@ -121,8 +121,8 @@ void fc_world_admit_for(struct fc_world *world, uint32_t node, uint32_t at, uint
 void fc_world_introduce(struct fc_world *world, uint32_t node, uint32_t at);
 /* Whether the node is up, and knows that its operator has been admitted. */
 bool fc_world_is_admitted(const struct fc_world *world, uint32_t node);
-/* The size of the members' certificates and descriptors, which a node that joins has to fetch. */
-uint64_t fc_world_registry_bytes(const struct fc_world *world);
+/* The size of the head that fc_world_seed gave a feed; 0 if it gave none. */
+uint32_t fc_world_seeded_head_bytes(const struct fc_world *world, uint32_t owner);
 uint32_t fc_world_count(const struct fc_world *world);
 const char *fc_world_name(const struct fc_world *world, uint32_t node);
 struct fc_replica *fc_world_replica(const struct fc_world *world, uint32_t node);

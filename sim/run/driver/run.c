@@ -8,6 +8,7 @@
 #include "sim/network/traffic.h"
 #include "sim/network/view_static.h"
 #include "sim/run/bootstrap.h"
+#include "sim/run/missing_records.h"
 #include "sim/run/priv.h"
 #include "store/core/replica/checkpoint.h"
 
@@ -85,8 +86,6 @@ static void on_life(void *ctx, uint32_t node, bool up)
     fc_event_life(run, node, up);
     if (run->fleet.light)
         fc_run_say(run, "n%u %s", node, up ? "starts" : "crashes");
-    if (run->fleet.world)
-        fc_results_registry(run->results, fc_world_registry_bytes(run->fleet.world));
     if (node < run->total)
         fc_results_up(run->results, fc_run_now_us(run), node, up);
     fc_bootstrap_life(run, node, up);
@@ -300,7 +299,10 @@ static enum fc_err make_results(struct fc_run *run)
                                        .measure_us = scenario->measure_us,
                                        .no_catch_up = scenario->federation.kind == FC_NODE_LIGHT,
                                        .startup = true,
+                                       .ctx = run,
                                        .events_path = run->config.events_path};
+    if (scenario->federation.kind == FC_NODE_FULL)
+        config.missing_record_bytes = fc_missing_records_bytes;
     config.recounts = scenario->probe && scenario->federation.kind == FC_NODE_FULL;
     config.trees = strncmp(scenario->federation.spread, "plumtree", strlen("plumtree")) == 0;
     if (scenario->federation.start == FC_START_SEEDED)
