@@ -372,11 +372,25 @@ static uint64_t unanswered_us(struct fc_network *network, uint32_t from, uint32_
     return latency(network, from, to) + latency(network, to, from);
 }
 
+void fc_network_observe_dials(struct fc_network *network,
+                              const struct fc_network_dial_observer *observer)
+{
+    network->dial_observer = *observer;
+}
+
+static void observe_dial(const struct fc_network *network, uint32_t from, uint32_t to,
+                         bool has_arrived)
+{
+    if (network->dial_observer.dialled)
+        network->dial_observer.dialled(network->dial_observer.ctx, from, to, has_arrived);
+}
+
 void fc_network_dial(struct fc_network *network, uint32_t from, uint32_t to)
 {
     uint64_t delay_us;
     if (!network->nodes[from].up)
         return;
+    observe_dial(network, from, to, false);
     if (from == to || to >= network->node_count || network->nodes[to].dials_only ||
         !fc_network_reaches(network, from, to)) {
         fail_dial(network, from, to, unanswered_us(network, from, to));
@@ -562,6 +576,8 @@ static void on_dialled(struct fc_network *network, uint32_t index)
     const struct fc_network_config *config = &network->config;
     uint64_t back_us = link->end[0].last_us;
     bool taken = !link->end[0].cut;
+    if (taken)
+        observe_dial(network, link->end[0].node, link->end[1].node, true);
     if (link->end[0].cut)
         back_us += fc_network_dial_us(network);
     else if (config->accepts)

@@ -132,6 +132,8 @@ void fc_network_group(struct fc_network *network, uint32_t node, uint32_t group)
 /* On its own: reaches nobody. */
 void fc_network_isolate(struct fc_network *network, uint32_t node, bool isolated);
 void fc_network_heal(struct fc_network *network, bool isolation_too); /* all into group 0 */
+/* Whether groups and the underlay let two nodes talk, up or not. */
+bool fc_network_has_route(const struct fc_network *network, uint32_t a, uint32_t b);
 bool fc_network_reaches(const struct fc_network *network, uint32_t a, uint32_t b);
 
 /* Latency and jitter of its links times `factor_milli` / 1000; of both ends the larger counts. */
@@ -162,6 +164,13 @@ void fc_network_reroute(struct fc_network *network);
 
 /* News tells what came of it: up, or dial failed. Between two nodes there may be several. */
 void fc_network_dial(struct fc_network *network, uint32_t from, uint32_t to);
+/* Told when a dial begins, and again if it arrives, whether or not it is then accepted. */
+struct fc_network_dial_observer {
+    void *ctx;
+    void (*dialled)(void *ctx, uint32_t from, uint32_t to, bool has_arrived);
+};
+void fc_network_observe_dials(struct fc_network *network,
+                              const struct fc_network_dial_observer *observer);
 /* FC_E_CLOSED: the link is no longer this node's, the message is dropped. FC_E_AGAIN: queue_max are
  * under way; news says when the link is writable. A link that was cut takes all and loses it. */
 enum fc_err fc_network_send(struct fc_network *network, uint32_t from, uint32_t link,

@@ -69,6 +69,7 @@ enum { FC_NETWORK_AHEAD = 16 };
 struct fc_network {
     struct fc_network_config config;
     struct fc_network_underlay underlay;
+    struct fc_network_dial_observer dial_observer;
     struct fc_rng rng;
     uint64_t now_us;
     struct fc_queue queue;
@@ -145,8 +146,6 @@ void fc_network_time_out(struct fc_network *network, uint32_t link, int end);
 void fc_network_leave_link(struct fc_network *network, uint32_t link, int end);
 void fc_network_on_link(struct fc_network *network, const struct fc_happening *at);
 
-/* Whether groups and the underlay let two nodes talk, up or not. */
-bool fc_network_has_route(const struct fc_network *network, uint32_t a, uint32_t b);
 /* The retransmission timeout after so many earlier losses. */
 uint64_t fc_network_resend_us(const struct fc_network *network, uint32_t link, uint32_t losses);
 static inline uint64_t fc_network_dial_us(const struct fc_network *network)

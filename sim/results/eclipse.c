@@ -7,7 +7,7 @@ void fc_results_eclipse(struct fc_results *results, const struct fc_eclipse_row 
                         uint32_t count, struct fc_summary *summary)
 {
     /* `judged` counts the newcomers with a verdict, and `with_honest` those that were eclipsed
-     * although their list had an honest peer. */
+     * although they could reach an honest peer. */
     uint32_t judged = 0, eclipsed = 0, with_honest = 0;
     uint64_t wait_us = 0;
     results->eclipse_rows = rows;
@@ -21,7 +21,7 @@ void fc_results_eclipse(struct fc_results *results, const struct fc_eclipse_row 
             wait_us += row->first_head_us - row->joined_us;
         } else {
             eclipsed++;
-            if (row->dishonest_peers < row->peer_count)
+            if (row->had_honest_peer)
                 with_honest++;
         }
     }

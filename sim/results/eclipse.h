@@ -23,6 +23,7 @@ struct fc_eclipse_row {
      * when it joined. Each is FC_ECLIPSE_NEVER if that did not happen. */
     uint64_t first_head_us, all_heads_us;
     enum fc_eclipse_verdict verdict;
+    bool had_honest_peer; /* one on its list was running and within reach; set with the verdict */
 };
 
 /* Records the rows of bootstrap.csv, which are borrowed until the results are written, and adds

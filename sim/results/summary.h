@@ -97,7 +97,7 @@
       "`bootstrap.eclipsed_after`")                                                                \
     X(ECLIPSED_SHARE, "eclipsed_share", "1", "share of `newcomers_judged` that were eclipsed")     \
     X(ECLIPSED_WITH_HONEST, "eclipsed_with_honest_peer", "",                                       \
-      "eclipsed newcomers whose bootstrap list had an honest peer")                                \
+      "eclipsed newcomers that could reach an honest bootstrap peer")                              \
     X(FIRST_HEAD_MEAN_US, "first_head_mean_us", "us",                                              \
       "mean time until a newcomer first got an up-to-date version of an honest node's feed, "      \
       "excluding eclipsed newcomers")                                                              \

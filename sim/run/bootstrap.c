@@ -100,6 +100,9 @@ enum fc_err fc_bootstrap_begin(struct fc_run *run)
     state->first_publisher = FC_NUMBERS_NONE;
     if (federation->start == FC_START_JOIN)
         state->first_heads_us[0] = state->first_heads_us[1] = FC_ECLIPSE_NEVER;
+    fc_network_observe_dials(
+        fc_fleet_network(&run->fleet),
+        &(struct fc_network_dial_observer){.ctx = run, .dialled = fc_eclipse_dialled});
     if (run->fleet.light)
         return allow_light_joining(run);
     return FC_OK;
@@ -112,6 +115,7 @@ void fc_bootstrap_finish(struct fc_run *run)
         return;
     for (uint32_t i = 0; i < state->count; i++) {
         free(state->rows[i].peers);
+        free(state->newcomers[i].peers);
         free(state->newcomers[i].wanted);
     }
     free(state->pools[DISHONEST].nodes);

@@ -21,7 +21,16 @@ struct fc_peer_pool {
     uint32_t count;
 };
 
+/* Whether a peer on a newcomer's list could have let it in. The times are FC_ECLIPSE_NEVER at
+ * first. */
+struct fc_listed_peer {
+    bool was_available;  /* honest, running and within reach when the newcomer joined */
+    uint64_t dialled_us; /* when the newcomer first dialled it */
+    uint64_t reached_us; /* when a dial first arrived while the peer counted as honest */
+};
+
 struct fc_newcomer {
+    struct fc_listed_peer *peers; /* in the order of the row's `peers` */
     /* A peer on the newcomer's list was dishonest or cut off. */
     bool exposed;
     bool informed;    /* it has been seen to know of the honest nodes */
@@ -92,6 +101,9 @@ bool fc_collude_tamper(struct fc_run *run, uint32_t from, uint32_t to, struct fc
 
 /* Begins to watch the newcomer at this index of `rows`, once its list has been drawn. */
 void fc_eclipse_watch(struct fc_run *run, uint32_t index);
+
+/* The network's observer of dials. `ctx` is the run. */
+void fc_eclipse_dialled(void *ctx, uint32_t from, uint32_t to, bool has_arrived);
 
 /* Call whenever a node accepts a head, including its own. */
 void fc_eclipse_accepted(struct fc_run *run, uint32_t node, uint32_t feed, fc_version version);

@@ -121,6 +121,46 @@ static void list_wanted_heads(struct fc_run *run, uint32_t node, struct fc_newco
     }
 }
 
+/* A peer that was revoked, or is cut off itself, cannot lead a newcomer to the honest nodes. */
+static bool is_honest_peer(struct fc_run *run, uint32_t peer)
+{
+    return run->honest[peer] && !run->left[peer] && !fc_eclipse_is_cut_off(run, peer);
+}
+
+static void watch_peers(struct fc_run *run, const struct fc_eclipse_row *row,
+                        struct fc_newcomer *newcomer)
+{
+    newcomer->peers = calloc(row->peer_count, sizeof *newcomer->peers);
+    if (!newcomer->peers)
+        abort();
+    for (uint32_t i = 0; i < row->peer_count; i++) {
+        const uint32_t peer = row->peers[i];
+        newcomer->peers[i] = (struct fc_listed_peer){
+            .was_available = is_honest_peer(run, peer) && fc_fleet_is_awake(&run->fleet, peer) &&
+                             fc_network_has_route(fc_fleet_network(&run->fleet), row->node, peer),
+            .dialled_us = FC_ECLIPSE_NEVER,
+            .reached_us = FC_ECLIPSE_NEVER};
+    }
+}
+
+void fc_eclipse_dialled(void *ctx, uint32_t from, uint32_t to, bool has_arrived)
+{
+    struct fc_run *run = ctx;
+    const uint32_t index = run->bootstrap->newcomer_of[from];
+    if (index == FC_NUMBERS_NONE)
+        return;
+    const struct fc_eclipse_row *row = &run->bootstrap->rows[index];
+    for (uint32_t i = 0; i < row->peer_count; i++) {
+        struct fc_listed_peer *peer = &run->bootstrap->newcomers[index].peers[i];
+        if (row->peers[i] != to)
+            continue;
+        if (peer->dialled_us == FC_ECLIPSE_NEVER)
+            peer->dialled_us = fc_run_now_us(run);
+        if (has_arrived && peer->reached_us == FC_ECLIPSE_NEVER && is_honest_peer(run, to))
+            peer->reached_us = fc_run_now_us(run);
+    }
+}
+
 void fc_eclipse_watch(struct fc_run *run, uint32_t index)
 {
     struct fc_eclipse_row *row = &run->bootstrap->rows[index];
@@ -130,6 +170,7 @@ void fc_eclipse_watch(struct fc_run *run, uint32_t index)
     newcomer->exposed = row->dishonest_peers != 0;
     for (uint32_t i = 0; i < row->peer_count && !newcomer->exposed; i++)
         newcomer->exposed = fc_eclipse_is_cut_off(run, row->peers[i]);
+    watch_peers(run, row, newcomer);
     if (run->fleet.world)
         list_wanted_heads(run, row->node, newcomer);
 }
@@ -198,6 +239,18 @@ void fc_eclipse_accepted(struct fc_run *run, uint32_t node, uint32_t feed, fc_ve
 /* Whether a newcomer got a verdict, or why not. */
 enum reason { JUDGED, NO_HEAD, TOO_SHORT, WENT_DOWN, REASONS };
 
+/* Whether the newcomer reached an honest peer in time, or left an available one untried. The second
+ * counts too, or a protocol that ignores most of its list would never be at fault. */
+static bool had_honest_peer(const struct fc_bootstrap_run *state, uint32_t index, uint64_t due_us)
+{
+    for (uint32_t i = 0; i < state->rows[index].peer_count; i++) {
+        const struct fc_listed_peer *peer = &state->newcomers[index].peers[i];
+        if (peer->reached_us < due_us || (peer->was_available && peer->dialled_us >= due_us))
+            return true;
+    }
+    return false;
+}
+
 /* Decides whether a newcomer was eclipsed, and sets `*due_us` to the end of the period in which it
  * had to get an honest head. A newcomer is judged only if its whole period was observed, even if it
  * got a head early: counting the early successes alone would bias the share. */
@@ -217,6 +270,7 @@ static enum reason set_verdict(struct fc_run *run, uint32_t index, uint64_t *due
     if (state->newcomers[index].down_us < *due_us)
         return WENT_DOWN;
     row->verdict = row->first_head_us <= *due_us ? FC_ECLIPSE_NO : FC_ECLIPSE_YES;
+    row->had_honest_peer = had_honest_peer(state, index, *due_us);
     return JUDGED;
 }
 
