@@ -10,11 +10,16 @@ const char *fc_traffic_name(enum fc_traffic traffic)
 }
 
 /* A message is an array whose first item is its kind, below 128: the second byte. */
+uint8_t fc_traffic_kind_of(struct fc_span message)
+{
+    if (message.len < 2 || !fc_wire_kind_name((enum fc_wire_kind)message.data[1]))
+        return 0;
+    return message.data[1];
+}
+
 enum fc_traffic fc_traffic_of(struct fc_span message)
 {
-    if (message.len < 2)
-        return FC_TRAFFIC_OTHER;
-    switch ((enum fc_wire_kind)message.data[1]) {
+    switch ((enum fc_wire_kind)fc_traffic_kind_of(message)) {
     case FC_WIRE_DELTA:
     case FC_WIRE_RECORD:
     case FC_WIRE_WANT:

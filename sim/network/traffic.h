@@ -14,6 +14,9 @@ enum fc_traffic {                        /* classes of message */
 };
 const char *fc_traffic_name(enum fc_traffic traffic); /* "payload", ... */
 
+enum { FC_TRAFFIC_KINDS = 128 };
+/* The message's enum fc_wire_kind, which is below FC_TRAFFIC_KINDS; 0 if it has none. */
+uint8_t fc_traffic_kind_of(struct fc_span message);
 enum fc_traffic fc_traffic_of(struct fc_span message);
 
 #endif

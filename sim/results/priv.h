@@ -7,6 +7,7 @@
 #include "sim/results/floor.h"
 #include "sim/results/freshness.h"
 #include "sim/results/histogram.h"
+#include "sim/results/message_kinds.h"
 #include "sim/results/periods.h"
 #include "sim/results/recount.h"
 #include "sim/results/recovery.h"
@@ -28,6 +29,7 @@ struct fc_result_class {
     uint32_t stores;           /* nodes whose store has a size */
     uint64_t reached, missing; /* pairs of a measured delta and a node of the class */
     struct fc_histogram latency;
+    struct fc_message_kinds kinds;
 };
 struct fc_result_node {
     char *name;       /* NULL: by its number */
@@ -165,6 +167,7 @@ struct fc_results {
     struct fc_recoveries recoveries;
     struct fc_periods periods;
     struct fc_floor floor;
+    struct fc_message_kinds kinds; /* of all nodes */
     struct fc_recount recount;
     struct fc_result_link *links;
     uint32_t link_count, link_cap;

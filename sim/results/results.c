@@ -227,7 +227,7 @@ static struct fc_result_interval *interval_of(struct fc_results *results, uint64
 }
 
 void fc_results_message(struct fc_results *results, uint64_t at_us, uint32_t from, uint32_t to,
-                        enum fc_traffic traffic, uint64_t bytes)
+                        enum fc_traffic traffic, uint8_t kind, uint64_t bytes)
 {
     struct fc_result_interval *interval = interval_of(results, at_us);
     if (!interval)
@@ -243,6 +243,7 @@ void fc_results_message(struct fc_results *results, uint64_t at_us, uint32_t fro
     results->bytes_measured[traffic] += bytes;
     results->nodes[from].bytes_out[traffic] += bytes;
     results->nodes[to].bytes_in[traffic] += bytes;
+    fc_message_kinds_add(results, from, to, traffic, kind, bytes);
     if (traffic == FC_TRAFFIC_CONTROL)
         results->control_measured++;
 }

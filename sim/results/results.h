@@ -6,7 +6,7 @@
  *     fc_results_node(results, i, name, "DE", latitude, longitude);            each node, once
  *     fc_results_up(results, now_us, i, true);                                 and when it changes
  *     fc_results_publish(results, now_us, &delta);
- *     fc_results_message(results, now_us, from, to, class, bytes);             each one sent
+ *     fc_results_message(results, now_us, from, to, class, kind, bytes);       each one sent
  *     fc_results_payload(results, now_us, from, to, feed, version);            each one arriving
  *     fc_results_deliver(results, now_us, node, from, feed, version);          each one accepted
  *     fc_results_link(results, a, b, latency_us);                              overlay, at the end
@@ -94,9 +94,9 @@ void fc_results_leave(struct fc_results *results, uint64_t at_us, uint32_t node)
 
 /* -- traffic ---------------------------------------------------------------------------------- */
 
-/* Each message as it is sent, whole bytes on the wire. */
+/* Each message as it is sent, whole bytes on the wire. `kind`: as fc_traffic_kind_of gives it. */
 void fc_results_message(struct fc_results *results, uint64_t at_us, uint32_t from, uint32_t to,
-                        enum fc_traffic traffic, uint64_t bytes);
+                        enum fc_traffic traffic, uint8_t kind, uint64_t bytes);
 /* A delta that was pushed or pulled live arrives at `to`, before the node has looked at it: counts
  * as a duplicate where it is held already. */
 void fc_results_payload(struct fc_results *results, uint64_t at_us, uint32_t from, uint32_t to,

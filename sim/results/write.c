@@ -232,6 +232,7 @@ static const struct table tables[] = {
          "out") ",class,up_bps,down_bps,verify_us,site,store_bytes",
      node_rows},
     {"classes.csv", "class" FC_CLASS_MEASURE_TABLE(CLASS_COLUMN), fc_results_class_rows, true},
+    {"traffic.csv", FC_MESSAGE_KIND_COLUMNS, fc_message_kinds_write_rows},
     {"links.csv", "a,b,latency_us,payloads_ab,payloads_ba", link_rows},
     {"faults.csv", "time_us,what,nodes,end_us,converge_us,missing_bytes,heal_bytes,decision_us",
      fc_results_fault_rows},

@@ -155,12 +155,13 @@ static void tell(struct sample *sample, const struct happening *it)
     uint32_t feed = it->delta % sample->nodes;
     uint64_t version = it->delta + 1;
     if (it->from == FC_RESULTS_NONE) {
-        fc_results_message(sample->results, it->at_us, feed, it->node, FC_TRAFFIC_SYNC,
+        fc_results_message(sample->results, it->at_us, feed, it->node, FC_TRAFFIC_SYNC, 0,
                            DELTA_BYTES + 300);
     } else {
-        fc_results_message(sample->results, it->at_us, it->from, it->node, FC_TRAFFIC_PAYLOAD,
+        fc_results_message(sample->results, it->at_us, it->from, it->node, FC_TRAFFIC_PAYLOAD, 0,
                            DELTA_BYTES + 40);
-        fc_results_message(sample->results, it->at_us, it->node, it->from, FC_TRAFFIC_CONTROL, 96);
+        fc_results_message(sample->results, it->at_us, it->node, it->from, FC_TRAFFIC_CONTROL, 0,
+                           96);
         fc_results_payload(sample->results, it->at_us, it->from, it->node, feed, version);
     }
     if (it->accepted)
@@ -184,7 +185,7 @@ static void tell_second(struct sample *sample, uint32_t second, uint32_t *fault)
     for (uint32_t i = 0; i < sample->nodes; i++)
         if (i % 5 == second % 5)
             fc_results_message(sample->results, at_us, i, (i + 1) % sample->nodes,
-                               FC_TRAFFIC_MEMBERSHIP, 120);
+                               FC_TRAFFIC_MEMBERSHIP, 0, 120);
 }
 
 static void tell_all(struct sample *sample)

@@ -28,10 +28,10 @@ static void on_line(void *ctx, const char *text)
 }
 
 static void count_message(struct fc_run *run, uint32_t from, uint32_t to, enum fc_traffic traffic,
-                          uint64_t bytes)
+                          uint8_t kind, uint64_t bytes)
 {
     uint64_t now_us = fc_run_now_us(run);
-    fc_results_message(run->results, now_us, from, to, traffic, bytes);
+    fc_results_message(run->results, now_us, from, to, traffic, kind, bytes);
     if (now_us >= run->scenario->measure_us)
         fc_underlay_count(run->underlay, now_us, from, to, bytes);
 }
@@ -40,7 +40,7 @@ static void on_sent(void *ctx, uint32_t from, uint32_t to, struct fc_span messag
 {
     struct fc_run *run = ctx;
     enum fc_traffic traffic = fc_traffic_of(message);
-    count_message(run, from, to, traffic, message.len);
+    count_message(run, from, to, traffic, fc_traffic_kind_of(message), message.len);
     if (run->events)
         fc_event_message(run, "send", from, to, traffic, message.len);
 }
@@ -170,7 +170,7 @@ static void on_light_sent(void *ctx, uint32_t from, uint32_t to, enum fc_light_c
                           uint32_t bytes)
 {
     struct fc_run *run = ctx;
-    count_message(run, from, to, light_traffic(class), bytes);
+    count_message(run, from, to, light_traffic(class), 0, bytes);
     if (run->events)
         fc_event_message(run, "send", from, to, light_traffic(class), bytes);
 }

@@ -52,12 +52,12 @@ static void a_delta_goes_its_way(void **state)
     struct fc_results *results = start(4, NULL);
     (void)state;
     publish(results, 1000000, 0, 1);
-    fc_results_message(results, 1000000, 0, 1, FC_TRAFFIC_PAYLOAD, 1100);
-    fc_results_message(results, 1000000, 0, 3, FC_TRAFFIC_PAYLOAD, 1100);
+    fc_results_message(results, 1000000, 0, 1, FC_TRAFFIC_PAYLOAD, 0, 1100);
+    fc_results_message(results, 1000000, 0, 3, FC_TRAFFIC_PAYLOAD, 0, 1100);
     fc_results_payload(results, 1010000, 0, 1, 0, 1);
     fc_results_deliver(results, 1010000, 1, 0, 0, 1);
-    fc_results_message(results, 1010000, 1, 2, FC_TRAFFIC_PAYLOAD, 1100);
-    fc_results_message(results, 1010000, 1, 0, FC_TRAFFIC_CONTROL, 100);
+    fc_results_message(results, 1010000, 1, 2, FC_TRAFFIC_PAYLOAD, 0, 1100);
+    fc_results_message(results, 1010000, 1, 0, FC_TRAFFIC_CONTROL, 0, 100);
     assert_false(fc_results_is_converged(results));
     fc_results_payload(results, 1020000, 0, 3, 0, 1);
     fc_results_deliver(results, 1020000, 3, 0, 0, 1);
@@ -178,16 +178,16 @@ static void convergence_is_measured_from_the_end_of_a_fault(void **state)
     (void)state;
     uint32_t fault = fc_results_fault(results, 1000000, "partition", 1);
     publish(results, 2000000, 0, 1);
-    fc_results_message(results, 2000000, 0, 1, FC_TRAFFIC_PAYLOAD, 7777);
+    fc_results_message(results, 2000000, 0, 1, FC_TRAFFIC_PAYLOAD, 0, 7777);
     fc_results_deliver(results, 2010000, 1, 0, 0, 1);
     fc_results_fault_end(results, 5000000, fault);
     publish(results, 5100000, 1, 1); /* a newer one, whose bytes are none of healing */
-    fc_results_message(results, 5100000, 1, 0, FC_TRAFFIC_PAYLOAD, 1000);
+    fc_results_message(results, 5100000, 1, 0, FC_TRAFFIC_PAYLOAD, 0, 1000);
     fc_results_deliver(results, 5110000, 0, 1, 1, 1);
-    fc_results_message(results, 5200000, 0, 2, FC_TRAFFIC_SYNC, 1200);
+    fc_results_message(results, 5200000, 0, 2, FC_TRAFFIC_SYNC, 0, 1200);
     fc_results_deliver(results, 5300000, 2, FC_RESULTS_NONE, 0, 1);
     fc_results_deliver(results, 5400000, 2, 1, 1, 1);
-    fc_results_message(results, 9000000, 0, 2, FC_TRAFFIC_SYNC, 50000);
+    fc_results_message(results, 9000000, 0, 2, FC_TRAFFIC_SYNC, 0, 50000);
     finish(results, 10000000, &summary);
     equal(&summary, FC_MEASURE_FAULTS, 1);
     equal(&summary, FC_MEASURE_CONVERGE_MAX_US, 300000);
@@ -336,7 +336,7 @@ static void the_schema_page_is_true(void **state)
     static const char *const names[] = {"deltas.csv", "series.csv", "latency.csv",
                                         "nodes.csv",  "links.csv",  "faults.csv",
                                         "states.csv", "spread.csv", "classes.csv",
-                                        "freshness.csv", "periods.csv"};
+                                        "freshness.csv", "periods.csv", "traffic.csv"};
     char *dir = tempdir_create(), heading[64], cell[80];
     char *page = text_of(FEDCAT_SOURCE_DIR "/docs/simulate", "results.md");
     struct fc_summary summary;
