@@ -205,6 +205,20 @@ void fc_network_enter_downlink(struct fc_network *network, struct fc_network_rec
     fc_network_put(network, message);
 }
 
+uint64_t fc_network_downlink_takes_us(const struct fc_network *network, uint32_t link, int end,
+                                      uint64_t bytes, uint64_t from_us)
+{
+    const struct fc_network_end *to = &network->links[link].end[end];
+    const struct fc_network_receiver *receiver = fc_network_receiver_of(network, to->node);
+    if (!receiver || receiver->down_bps == 0)
+        return from_us;
+    /* What other links have delivered to the downlink is ahead of the message. */
+    const uint64_t free_us = ceil_us(receiver->down_free_ns);
+    if (free_us > from_us + to->latency_us)
+        from_us = free_us - to->latency_us;
+    return from_us + (transmission_ns(bytes, receiver->down_bps) / 1000);
+}
+
 uint64_t fc_network_verify_us(const struct fc_network *network, uint32_t node)
 {
     const struct fc_network_receiver *receiver = fc_network_receiver_of(network, node);

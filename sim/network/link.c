@@ -37,6 +37,12 @@ static void grow(struct fc_network *network)
     free(network->links);
     network->links = links;
     network->link_cap = cap;
+    if (network->config.has_send_queues) {
+        network->send_queues = realloc(network->send_queues, cap * sizeof *network->send_queues);
+        assert(network->send_queues);
+        memset(network->send_queues + network->link_count, 0,
+               (cap - network->link_count) * sizeof *network->send_queues);
+    }
     if (network->config.bandwidth_bps == 0)
         return;
     network->wires = realloc(network->wires, cap * sizeof *network->wires);
@@ -101,6 +107,7 @@ static void release(struct fc_network *network, uint32_t index)
         return;
     link->end[0].node = link->end[1].node = FC_NONE;
     link->end[0].silent = false;
+    fc_network_send_queues_clear(network, index);
     link->end[0].next = FC_NONE;
     if (network->free_last != FC_NONE)
         network->links[network->free_last].end[0].next = index;
@@ -258,8 +265,10 @@ static bool stream(struct fc_network *network, struct fc_happening *message, int
     struct fc_network_link *link = link_at(network, message->link);
     struct fc_network_end *to = &link->end[end];
     uint64_t delay_us;
-    uint64_t at_us =
-        departure_us(network, message->link, end, message->size) + way_us(network, link, end);
+    const uint64_t leaves_us = departure_us(network, message->link, end, message->size);
+    uint64_t at_us = leaves_us + way_us(network, link, end);
+    if (network->send_queues)
+        fc_network_send_queue_add(network, message->link, end, message->size, leaves_us);
     if (!resend(network, message->link, &delay_us)) {
         network->stats.dropped++;
         fc_network_lose_link(network, message->link, delay_us);
@@ -289,7 +298,20 @@ static void copy_bytes(struct fc_happening *message, struct fc_span bytes)
     message->data = data;
 }
 
-static enum fc_err may_send(struct fc_network *network, uint32_t from, uint32_t number, int *out)
+/* Whether the send queue towards `end` refuses a message. The first refusal blocks the queue. */
+static bool refuses(struct fc_network *network, uint32_t index, int end, uint32_t bytes)
+{
+    struct fc_network_send_queue *queue = &network->send_queues[index][end];
+    if (!queue->is_blocked && fc_network_send_queue_is_full(network, index, end, bytes)) {
+        queue->is_blocked = true;
+        put(network, FC_HAPPENS_WRITABLE, index, 1 - end,
+            fc_network_send_queue_writable_us(network, index, end));
+    }
+    return queue->is_blocked;
+}
+
+static enum fc_err may_send(struct fc_network *network, uint32_t from, uint32_t number,
+                            uint32_t bytes, int *out)
 {
     int own = end_of(network, from, number);
     if (own < 0)
@@ -302,6 +324,8 @@ static enum fc_err may_send(struct fc_network *network, uint32_t from, uint32_t 
         network->stats.blocked++;
         return FC_E_AGAIN;
     }
+    if (!link->end[0].cut && network->send_queues && refuses(network, number - 1, *out, bytes))
+        return FC_E_AGAIN;
     return FC_OK;
 }
 
@@ -332,7 +356,7 @@ enum fc_err fc_network_send_as(struct fc_network *network, uint32_t from, uint32
                                    .link = number - 1,
                                    .size = wire_bytes};
     int end;
-    enum fc_err err = may_send(network, from, number, &end);
+    enum fc_err err = may_send(network, from, number, wire_bytes, &end);
     if (err != FC_OK)
         return err;
     copy_bytes(&message, bytes);
@@ -346,7 +370,7 @@ enum fc_err fc_network_post(struct fc_network *network, uint32_t from, uint32_t 
     struct fc_happening message = {
         .kind = FC_HAPPENS_POSTED, .link = number - 1, .number = tag, .size = wire_bytes};
     int end;
-    enum fc_err err = may_send(network, from, number, &end);
+    enum fc_err err = may_send(network, from, number, wire_bytes, &end);
     if (err == FC_OK)
         transmit(network, &message, end);
     return err;
@@ -608,6 +632,14 @@ static void on_answered(struct fc_network *network, uint32_t index)
     release(network, index);
 }
 
+static void on_writable(struct fc_network *network, uint32_t index, int end)
+{
+    network->send_queues[index][1 - end].is_blocked = false;
+    if (link_at(network, index)->end[end].open)
+        tell(network, FC_NEWS_WRITABLE, index, end);
+    release(network, index);
+}
+
 static void on_down(struct fc_network *network, uint32_t index, int end)
 {
     const struct fc_network_link *link = link_at(network, index);
@@ -631,6 +663,8 @@ void fc_network_on_link(struct fc_network *network, const struct fc_happening *a
         on_dialled(network, at->link);
     else if (at->kind == FC_HAPPENS_ANSWERED)
         on_answered(network, at->link);
+    else if (at->kind == FC_HAPPENS_WRITABLE)
+        on_writable(network, at->link, at->flags & FC_HAPPENS_AT_END);
     else
         on_down(network, at->link, at->flags & FC_HAPPENS_AT_END);
 }

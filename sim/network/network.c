@@ -52,6 +52,9 @@ void fc_network_destroy(struct fc_network *network)
         fc_network_forget(&at);
     fc_queue_finish(&network->queue);
     fc_network_free_backlogs(network);
+    for (uint32_t i = 0; i < network->link_count; i++)
+        fc_network_send_queues_clear(network, i);
+    free(network->send_queues);
     free(network->timers);
     free(network->links);
     free(network->wires);
@@ -253,6 +256,7 @@ static void happen(struct fc_network *network, const struct fc_happening *at)
         break;
     case FC_HAPPENS_DIALLED:
     case FC_HAPPENS_ANSWERED:
+    case FC_HAPPENS_WRITABLE:
     case FC_HAPPENS_DOWN:
         fc_network_on_link(network, at);
         break;

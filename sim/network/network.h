@@ -82,6 +82,7 @@ struct fc_network_config {
     uint64_t access_bps;        /* of each node's own line out; 0: any */
     uint32_t loss_ppm, duplicate_ppm, reorder_ppm; /* of messages */
     uint32_t queue_max; /* messages under way on a link, each way, before it is blocked; 0: any */
+    bool has_send_queues; /* a link also blocks if too much waits to leave: see send_queue.c */
     bool tells_progress; /* with FC_NEWS_PROGRESS, as net/transport does */
     void (*happen)(void *ctx, const struct fc_network_news *news);
     /* News of the node comes soon, perhaps: what it will touch may be fetched into the cache, in
@@ -172,7 +173,8 @@ struct fc_network_dial_observer {
 void fc_network_observe_dials(struct fc_network *network,
                               const struct fc_network_dial_observer *observer);
 /* FC_E_CLOSED: the link is no longer this node's, the message is dropped. FC_E_AGAIN: queue_max are
- * under way; news says when the link is writable. A link that was cut takes all and loses it. */
+ * under way, or the send queue is full; news says when the link is writable. A link that was cut
+ * takes all and loses it. */
 enum fc_err fc_network_send(struct fc_network *network, uint32_t from, uint32_t link,
                             struct fc_span bytes);
 /* As fc_network_send, but the line carries `wire_bytes` whatever the length of `bytes`. */

@@ -35,6 +35,16 @@ struct fc_network_wire { /* the bandwidth of one link */
     uint64_t free_ns[2]; /* when the line towards each end is free */
     uint64_t bps;        /* 0: unlimited */
 };
+struct fc_network_unsent {
+    uint64_t leaves_us;
+    uint32_t bytes;
+};
+struct fc_network_send_queue { /* of one direction of a link */
+    struct fc_network_unsent *messages;
+    uint32_t count, cap;
+    uint64_t bytes;
+    bool is_blocked; /* until FC_HAPPENS_WRITABLE, so that no message overtakes a refused one */
+};
 struct fc_network_receiver { /* of a node with a limited downlink or a verification time */
     uint64_t down_bps, down_free_ns;
     uint64_t verify_us, verified_us; /* the duration; the end of the current verification */
@@ -79,6 +89,7 @@ struct fc_network {
     struct fc_network_link *links;       /* on a cache line each */
     struct fc_network_wire *wires;       /* one per link; NULL: no link has a bandwidth */
     struct fc_network_backlog *backlogs; /* one per link, up to the last that has gone silent */
+    struct fc_network_send_queue (*send_queues)[2]; /* by link and receiving end; or NULL */
     uint32_t backlog_count, frozen_count;
     uint64_t silences; /* so far */
     bool has_receivers;
@@ -97,6 +108,7 @@ enum fc_network_kind { /* of happenings */
                        FC_HAPPENS_POSTED,
                        FC_HAPPENS_DIALLED,  /* the dial arrives */
                        FC_HAPPENS_ANSWERED, /* what came of it is back */
+                       FC_HAPPENS_WRITABLE, /* the end's send queue has room again */
                        FC_HAPPENS_DOWN,
                        FC_HAPPENS_UNREACHED, /* link: the peer; size: the dialler's life */
                        FC_HAPPENS_VERIFIED,  /* the first message in the node's inbox */
@@ -178,9 +190,22 @@ uint64_t fc_network_schedule(struct fc_network *network, struct fc_happening *me
 void fc_network_enter_downlink(struct fc_network *network, struct fc_network_receiver *receiver,
                                struct fc_happening *message);
 void fc_network_on_progress(struct fc_network *network, const struct fc_happening *at);
+/* The time at which the last bit of a message may leave towards `end` without waiting for the
+ * receiver's downlink, if its first bit may leave at `from_us`. */
+uint64_t fc_network_downlink_takes_us(const struct fc_network *network, uint32_t link, int end,
+                                      uint64_t bytes, uint64_t from_us);
 /* A later time to look again at messages that wait at a node; 0: messages never wait there. */
 uint64_t fc_network_busy_until_us(const struct fc_network *network, uint32_t node);
 void fc_network_free_receiver(struct fc_network_receiver *receiver); /* NULL is fine */
+
+/* sim/network/send_queue.c. `end` is the receiver's. All but the last need `send_queues`. */
+bool fc_network_send_queue_is_full(struct fc_network *network, uint32_t link, int end,
+                                   uint64_t bytes);
+/* When the queue will be at most half full. */
+uint64_t fc_network_send_queue_writable_us(struct fc_network *network, uint32_t link, int end);
+void fc_network_send_queue_add(struct fc_network *network, uint32_t link, int end, uint32_t bytes,
+                               uint64_t departure_us);
+void fc_network_send_queues_clear(struct fc_network *network, uint32_t link);
 
 /* The timer due first: UINT64_MAX when there is none. */
 uint64_t fc_network_timer_next_us(const struct fc_network *network);

@@ -61,6 +61,7 @@ static enum fc_err make_network(struct fc_world *world)
     config.ctx = world;
     if (config.latency_us)
         config.latency_us = latency;
+    config.has_send_queues = true;
     config.tells_progress = true;
     config.happen = happen;
     config.soon = NULL;
