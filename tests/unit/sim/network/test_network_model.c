@@ -378,7 +378,7 @@ static void random_histories_are_those_of_the_model(void **state)
         fc_network_destroy(real.network);
     }
     for (int kind = FC_NEWS_MESSAGE; kind <= FC_NEWS_TIMER; kind++)
-        assert_true(heard[kind] > 100);
+        assert_true(heard[kind] > 100 || kind == FC_NEWS_PROGRESS); /* which is off here */
 }
 
 int main(void)
