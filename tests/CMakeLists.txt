@@ -127,6 +127,10 @@ foreach(script scenarios measures realism topologies underlay commands files onc
         national figures large_changes joins_and_cuts outputs)
     fc_add_test(sim_${script} COMMAND ${here}/sim/${script} $<TARGET_FILE:fedcat-sim> NEEDS fedcat-sim)
 endforeach()
+fc_add_test(sim_joining COMMAND ${here}/sim/joining $<TARGET_FILE:fedcat-sim> Members SlowLines
+            NEEDS fedcat-sim)
+fc_add_test(sim_joining_thousands COMMAND ${here}/sim/joining $<TARGET_FILE:fedcat-sim> Thousands
+            NEEDS fedcat-sim LABELS all)
 # The tests build these modules themselves; the targets give them a compile command for the linter.
 add_library(chunks MODULE EXCLUDE_FROM_ALL sim/protocols/chunks.c)
 target_include_directories(chunks PRIVATE ${PROJECT_SOURCE_DIR}/sim/protocols)

@@ -195,19 +195,19 @@ static bool acknowledges_blocks(const struct fc_session *session, const struct f
            (message->kind == FC_WIRE_FEED && session->bytes_out >= FC_BLOCK_BYTES);
 }
 
-/* A link counts as fast (`wide`) if its send queue is empty (`clear`) when the peer acknowledges
- * blocks, and it has carried a mebibyte within a second. The empty queue alone shows nothing,
- * because a peer asks for no more than its line takes. */
+/* A link counts as `wide` if it has carried a mebibyte within a second, and its send queue is empty
+ * (`clear`) when the peer acknowledges blocks. The empty queue alone shows nothing, because a peer
+ * asks for no more than its line takes. */
 static void measure_link(const struct fc_core *core, struct fc_session *session, bool is_clear)
 {
     enum { SAMPLE_BYTES = 1024 * 1024 };
-    const bool has_carried_sample = session->bytes_out - session->paced_bytes >= SAMPLE_BYTES;
     const bool is_in_time = core->now_us - session->paced_us < FC_SECOND_US;
-    session->wide = is_clear && is_in_time && (has_carried_sample || session->wide);
-    if (has_carried_sample || !is_in_time) {
+    if (!is_in_time || session->bytes_out - session->paced_bytes >= SAMPLE_BYTES) {
+        session->is_fast = is_in_time;
         session->paced_us = core->now_us;
         session->paced_bytes = session->bytes_out;
     }
+    session->wide = session->is_fast && is_clear;
 }
 
 static bool is_bulk(enum fc_wire_kind kind)

@@ -5,6 +5,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "net/exchange/catchup.h"
 #include "net/session/line.h"
 #include "net/session/peer.h"
 #include "net/session/session.h"
@@ -118,6 +119,14 @@ static bool host_may_be_queued(void *ctx, const struct fc_key *key)
            fc_line_excuses(core, session->opened_us);
 }
 
+static bool host_is_catching_up(void *ctx, const struct fc_key *key)
+{
+    const struct fc_core *core = ctx;
+    const struct fc_session *session = fc_session_of(ctx, key);
+    return session && !fc_catchup_is_suspect(core, session) &&
+           (session->transfers != 0 || session == core->backlog.reader);
+}
+
 static void host_send_view(void *ctx, const struct fc_key *key, struct fc_span bytes)
 {
     struct fc_session *session = fc_session_of(ctx, key);
@@ -172,6 +181,7 @@ struct fc_view_host fc_host_view(struct fc_core *core)
                                  .punish = fc_host_punish,
                                  .has_synced = host_has_synced,
                                  .may_be_queued = host_may_be_queued,
+                                 .is_catching_up = host_is_catching_up,
                                  .random = fc_host_random,
                                  .limit = host_limit,
                                  .named = fc_named_hubs_resolve,

@@ -235,8 +235,10 @@ static bool has_stalled(struct fc_core *core, const struct fc_catchup *load, boo
     for (uint32_t i = 0; i < core->session_count && load->used; i++) {
         struct fc_session *session = core->sessions[i];
         if (fc_catchup_is_suspect(core, session) == is_rival_suspect &&
-            is_rival(core, load, session) && fc_line_has_room_for(core, session) && is_overdue)
+            is_rival(core, load, session) && fc_line_has_room_for(core, session) && is_overdue) {
+            core->catchup_next = i; /* this one has just answered */
             return true;
+        }
     }
     return false;
 }

@@ -179,18 +179,26 @@ static uint32_t ask_between(struct fc_core *core, uint32_t from, uint32_t to, ui
 
 /* Peers that stall must not keep a newcomer from its one honest bootstrap peer, so that is asked
  * without a free slot. On a line too slow for so many answers at once, requests time out, and each
- * timeout makes the peer wait four times as long. */
+ * timeout makes the peer wait four times as long. A wait for a backlog counts too. */
+static uint64_t overdue_at_us(const struct fc_core *core, const struct fc_session *session)
+{
+    const struct fc_backlog_wait *wait = &session->sync.wait;
+    const uint64_t since_us = wait->is_waiting ? wait->since_us : core->now_us;
+    return since_us + ((uint64_t)FC_SYNC_SLOT_US << (2 * fc_earlier(session->peer->syncs_lost, 4)));
+}
+
 static void ask_overdue(struct fc_core *core)
 {
     for (struct fc_session *session = fc_sessions_next_awake(core, 0); session;
          session = fc_sessions_next_awake(core, session->place + 1)) {
         struct fc_sync *sync = &session->sync;
-        if (!session->first_sync || !is_due(core, session))
+        if (!session->first_sync || !is_due(core, session)) {
             sync->overdue_us = 0;
-        else if (sync->overdue_us == 0)
-            sync->overdue_us = core->now_us + ((uint64_t)FC_SYNC_SLOT_US
-                                               << (2 * fc_earlier(session->peer->syncs_lost, 4)));
-        else if (core->now_us >= sync->overdue_us)
+            continue;
+        }
+        if (sync->overdue_us == 0)
+            sync->overdue_us = overdue_at_us(core, session);
+        if (core->now_us >= sync->overdue_us)
             ask(core, session);
     }
 }

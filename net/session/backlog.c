@@ -57,9 +57,11 @@ bool fc_backlog_may_ask(struct fc_core *core, struct fc_session *session)
         fc_core_review_at(core, held_until_us);
         return false;
     }
-    if (fc_line_is_idle(core) || core->now_us < wait->trial_until_us)
+    if (core->now_us < wait->trial_until_us)
         return true;
     fc_core_review_at(core, core->now_us + FC_ECHO_US);
+    if (fc_line_is_idle(core))
+        return fc_line_has_room_for(core, session);
     if (!may_have_trial(core, wait) || !fc_line_has_room_for(core, session))
         return false;
     wait->since_us = core->now_us;
@@ -127,13 +129,11 @@ void fc_backlog_review(struct fc_core *core)
     const bool has_little_left = sync->state == FC_SYNC_IDLE &&
                                  sync->index <= sync->reached + FC_BACKLOG_ROWS &&
                                  reader->pending_count <= FC_BACKLOG_ROWS;
-    const uint64_t stuck_at_us = core->backlog.lease_us > core->line.idle_at_us
-                                     ? core->backlog.lease_us
-                                     : core->line.idle_at_us;
-    if (has_little_left || core->now_us >= stuck_at_us)
+    const bool is_stuck = core->budget.transfers == 0 && core->now_us >= core->backlog.lease_us;
+    if (has_little_left || is_stuck)
         end_turn(core);
-    else
-        fc_core_review_at(core, stuck_at_us);
+    else if (core->now_us < core->backlog.lease_us)
+        fc_core_review_at(core, core->backlog.lease_us);
 }
 
 void fc_backlog_closed(struct fc_core *core, const struct fc_session *session)

@@ -34,7 +34,7 @@ void fc_backlog_note_block(struct fc_core *core);
  * this node, and need not hear of each record that is fetched. */
 bool fc_backlog_involves(const struct fc_core *core, const struct fc_session *session);
 
-/* Ends the turn if the reader has little left. */
+/* Ends the turn if the reader has little left, or nothing that can be fetched. */
 void fc_backlog_review(struct fc_core *core);
 void fc_backlog_closed(struct fc_core *core, const struct fc_session *session);
 

@@ -137,6 +137,7 @@ struct fc_session {
     uint32_t served_next;     /* whose turn it was when a step had sent enough */
     uint64_t turn_until_us;   /* net/exchange/serve_large.h; 0: it has no turn */
     bool wide;                /* its line is fast, and had room when the peer last asked for more */
+    bool is_fast;
     uint64_t paced_us, paced_bytes; /* the time, and `bytes_out`, from which its speed is taken */
 
     uint64_t ping_at_us, ping_sent_us, ping_nonce;

@@ -23,7 +23,7 @@ static enum fc_err create(const struct fc_view_host *host, struct fc_view **out)
         (*out)->host.dial_only_max = FC_REGISTRY_DIAL_ONLY;
     fc_served_init(&(*out)->served, &(*out)->host);
     fc_visits_init(&(*out)->visits, &(*out)->host, is_in_use, *out);
-    (*out)->named_at_us = NEVER;
+    (*out)->named_at_us = (*out)->trim_at_us = NEVER;
     (*out)->seek_at_us = 0;
     (*out)->audit_at_us = host->random(host->ctx, AUDIT_US);
     return FC_OK;
@@ -364,6 +364,16 @@ static void shed(struct fc_view *view, const struct fc_key *newcomer,
         fc_registry_disconnect(view, victim);
 }
 
+/* A link that is surplus stays while the node is catching up over it. */
+static bool stays_for_catch_up(struct fc_view *view, struct fc_registry_place *place)
+{
+    if (!view->host.is_catching_up || !view->host.is_catching_up(view->host.ctx, &place->key))
+        return false;
+    if (view->trim_at_us > view->now_us + SECOND_US)
+        view->trim_at_us = view->now_us + SECOND_US;
+    return true;
+}
+
 /* Gives up links until the view is within its bound. */
 static void trim(struct fc_view *view)
 {
@@ -375,7 +385,7 @@ static void trim(struct fc_view *view)
             victim = fc_hub_audits_surplus(view);
         if (!victim && fc_registry_degree(view) > view->host.active_max)
             victim = random_victim(view, &view->host.self);
-        if (!victim)
+        if (!victim || stays_for_catch_up(view, victim))
             return;
         fc_registry_disconnect(view, victim);
     }
@@ -666,6 +676,10 @@ static void on_tick(struct fc_view *view, uint64_t now_us)
     for (uint32_t i = view->count; i-- > 0;)
         if (i < view->count && view->places[i].due_us <= now_us)
             run_due(view, &view->places[i]);
+    if (view->trim_at_us <= now_us) {
+        view->trim_at_us = NEVER;
+        trim(view);
+    }
     if (view->named_at_us <= now_us)
         seek_named(view);
     if (view->seek_at_us <= now_us)
@@ -690,6 +704,7 @@ static uint64_t deadline_us(const struct fc_view *view)
     at_us = fc_earlier(at_us, fc_local_hubs_deadline_us(view));
     at_us = fc_earlier(at_us, view->visits.due_us);
     at_us = fc_earlier(at_us, view->named_at_us);
+    at_us = fc_earlier(at_us, view->trim_at_us);
     at_us = fc_earlier(at_us, view->served.deadline_us);
     for (uint32_t i = 0; i < view->count; i++)
         at_us = fc_earlier(at_us, view->places[i].due_us);

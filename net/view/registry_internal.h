@@ -108,6 +108,7 @@ struct fc_view {
     /* The current time, and when the next search for a neighbour and the next audit are due. A
      * dial-only node searches for a better hub at `audit_at_us`. */
     uint64_t now_us, seek_at_us, audit_at_us;
+    uint64_t trim_at_us; /* when to look again at a surplus link that had to stay */
     uint32_t rejected; /* consecutive failures to find a neighbour */
     bool starved;      /* the last search found no node to ask */
     /* Three sets of node keys, whose entries expire:

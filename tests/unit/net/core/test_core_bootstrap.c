@@ -91,23 +91,37 @@ static void push(uint32_t peer, const struct fc_buf *record)
     core_node_hear(&scene.node, peer + 1, &message);
 }
 
-static bool sent(uint32_t peer, enum fc_wire_kind kind)
+static bool find_sent(uint32_t peer, enum fc_wire_kind kind, struct fc_wire *message)
 {
-    struct fc_wire message;
     for (size_t i = 0; i < scene.node.effects.count; i++) {
         const struct fc_effect *effect = &scene.node.effects.list[i];
         if (effect->kind == FC_EFFECT_SEND && effect->link == peer + 1 &&
-            fc_wire_decode(effect->bytes, &message) == FC_OK && message.kind == kind)
+            fc_wire_decode(effect->bytes, message) == FC_OK && message->kind == kind)
             return true;
     }
     return false;
 }
 
+static bool sent(uint32_t peer, enum fc_wire_kind kind)
+{
+    struct fc_wire message;
+    return find_sent(peer, kind, &message);
+}
+
+/* Meanwhile the peer answers pings, and the others are silent. */
 static bool is_sent_within(uint32_t peer, enum fc_wire_kind kind, int seconds)
 {
-    for (int i = 0; i < seconds && !sent(peer, kind); i++) {
-        scene.node.now_us += SECOND_US;
-        core_node_tick(&scene.node);
+    const uint64_t until_us = scene.node.now_us + ((uint64_t)seconds * SECOND_US);
+    while (!sent(peer, kind) && scene.node.now_us < until_us) {
+        struct fc_wire ping;
+        if (find_sent(peer, FC_WIRE_PING, &ping)) {
+            const struct fc_wire pong = {.kind = FC_WIRE_PONG,
+                                         .ping = {.nonce = ping.ping.nonce, .mark = {.epoch = 1}}};
+            core_node_hear(&scene.node, peer + 1, &pong);
+        } else {
+            scene.node.now_us += SECOND_US / 10;
+            core_node_tick(&scene.node);
+        }
     }
     return sent(peer, kind);
 }
@@ -245,7 +259,7 @@ static void offer_feed(uint32_t from, uint32_t owner)
 {
     const struct fc_hash root = {{1}};
     fc_buf_clear(&scene.record);
-    fc_test_next_head(&scene.peers[owner], (struct fc_span){}, &root, 1, 1, &scene.record);
+    fc_test_next_head(&scene.peers[owner], (struct fc_span){}, &root, 1, 100000, &scene.record);
     push(from, &scene.record);
 }
 
@@ -259,10 +273,10 @@ static void a_stalled_feed_is_taken_over(void **state)
     assert_true(sent(0, FC_WIRE_FEED));
     push(1, &scene.record);
     push(2, &scene.record);
-    assert_true(is_sent_within(2, FC_WIRE_FEED, 10));
+    assert_true(is_sent_within(2, FC_WIRE_FEED, 7));
 }
 
-static void stalled_feeds_do_not_keep_all_slots(void **state)
+static void stalled_feeds_do_not_keep_the_budget(void **state)
 {
     (void)state;
     start_core(PEERS);
@@ -272,7 +286,7 @@ static void stalled_feeds_do_not_keep_all_slots(void **state)
         offer_feed(0, i);
     offer_feed(1, PEERS - 1);
     assert_false(sent(1, FC_WIRE_FEED));
-    assert_true(is_sent_within(1, FC_WIRE_FEED, 5));
+    assert_true(is_sent_within(1, FC_WIRE_FEED, 1));
 }
 
 int main(void)
@@ -287,7 +301,7 @@ int main(void)
         TEST(an_outdated_endpoint_does_not_hide_a_refusal),
         TEST(stalled_syncs_do_not_hold_up_the_last_peer),
         TEST(a_stalled_feed_is_taken_over),
-        TEST(stalled_feeds_do_not_keep_all_slots),
+        TEST(stalled_feeds_do_not_keep_the_budget),
     };
     return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, nullptr, nullptr) : 1;
 }

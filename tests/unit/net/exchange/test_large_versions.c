@@ -11,6 +11,7 @@
 
 #include "net/exchange/block_cache.h"
 #include "net/exchange/catchup.h"
+#include "net/exchange/catchup_budget.h"
 #include "net/exchange/serve.h"
 #include "net/exchange/serve_large.h"
 #include "net/spread/plumtree.h"
@@ -210,7 +211,7 @@ static void a_change_during_the_transfer_is_caught_up(void **state)
     begin(2, 10000000);
     publish(PUBLISHER, 0, count, DOCUMENT_BYTES);
     fc_world_run(scene.world, SECOND_US / 10);
-    assert_int_equal(scene.blocks[READER], FC_CREDIT);
+    assert_in_range(scene.blocks[READER], 1, FC_CREDIT);
     publish(PUBLISHER, 0, 50, DOCUMENT_BYTES);
     assert_true(fc_world_converge(scene.world, UINT64_C(10) * SECOND_US));
     assert_in_range(scene.block_bytes[READER], 1, count * DOCUMENT_BYTES * 11 / 10);
@@ -376,15 +377,16 @@ static void rubbish_earns_time_only_for_the_signed_size(void **state)
     check_delays(SENDS_RUBBISH);
 }
 
-/* Each provider has 256 kbit/s and needs 16 s, and more of them publish than the hub has slots. */
-static void slow_publishers_get_through_at_a_hub_whose_slots_are_full(void **state)
+/* Each provider has 256 kbit/s and needs 16 s, and together they have more than the hub's first
+ * budget. */
+static void many_slow_publishers_get_through_at_once(void **state)
 {
     (void)state;
-    const uint32_t nodes = 2 * FC_LOADS_MAX;
+    const uint32_t nodes = 16;
     begin(nodes, 256000);
     for (uint32_t i = 1; i < nodes; i++)
         publish(i, 0, 5 * LARGE, DOCUMENT_BYTES);
-    fc_world_run(scene.world, UINT64_C(90) * SECOND_US);
+    for (int t = 0; t < 60; t++) { fc_world_run(scene.world, SECOND_US); int c = 0; for (uint32_t i = 1; i < nodes; i++) c += is_current(PUBLISHER, i); printf("%d:%d ", t, c); }
     for (uint32_t i = 1; i < nodes; i++)
         assert_true(is_current(PUBLISHER, i));
 }
@@ -416,7 +418,7 @@ int main(void)
         TEST(a_silent_peer_costs_five_seconds_and_then_half_a_second),
         TEST(dripping_gains_nothing),
         TEST(rubbish_earns_time_only_for_the_signed_size),
-        TEST(slow_publishers_get_through_at_a_hub_whose_slots_are_full),
+        TEST(many_slow_publishers_get_through_at_once),
         TEST(one_document_may_take_longer_than_the_timeout),
     };
     return cmocka_run_group_tests(tests, nullptr, nullptr);

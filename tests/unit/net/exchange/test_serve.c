@@ -249,6 +249,12 @@ static void feeds_take_turns_when_a_step_has_room_for_few(void **state)
 }
 
 /* Packed together while the line is what limits, else as they are kept. */
+static void pretend_fast_line(struct fc_session *session)
+{
+    session->is_fast = true;
+    session->paced_us = all.node.now_us;
+}
+
 static void a_line_that_takes_all_gets_contents_as_kept(void **state)
 {
     struct fc_session *session = *state;
@@ -270,6 +276,7 @@ static void a_line_that_takes_all_gets_contents_as_kept(void **state)
     assert_int_equal(fc_wire_encode(&more, &bytes), FC_OK);
     assert_int_equal(fc_replica_begin(store->replica), FC_OK);
     assert_int_equal(fc_load_begin(store->replica, &all.self.id, FC_LOAD_WHOLE, &load), FC_OK);
+    pretend_fast_line(session);
     core_peers_hear(&all, 0, &question);
     for (int i = 0; !block.block.done; i++) {
         assert_true(core_node_sent(&all.node, FC_WIRE_BLOCK, &block));
@@ -303,7 +310,7 @@ static void a_line_that_takes_all_gets_contents_as_kept(void **state)
 }
 
 /* Nobody ever asks for more of a feed that is one block. */
-static void small_feeds_go_as_they_are_kept_once_the_line_has_taken_some(void **state)
+static void small_feeds_go_as_they_are_kept_while_the_line_is_fast(void **state)
 {
     struct fc_session *session = *state;
     struct fc_test_batch batch = {};
@@ -316,13 +323,20 @@ static void small_feeds_go_as_they_are_kept_once_the_line_has_taken_some(void **
     struct fc_event asks = {
         .kind = FC_EVENT_MESSAGE, .link = session->link, .bytes = fc_buf_span(&bytes)};
     const struct {
+        uint64_t interval_us;
         bool clear, kept;
-    } turns[] = {{true, false}, {false, false}, {true, true}, {false, false}};
-    for (size_t i = 0; i < sizeof turns / sizeof *turns; i++) {
-        asks.clear = turns[i].clear;
-        assert_int_equal(core_node_step(&all.node, asks), FC_OK);
+    } phases[] = {{FC_SECOND_US / 2, true, false},
+                  {FC_SECOND_US / 20, true, true},
+                  {FC_SECOND_US / 20, false, false},
+                  {FC_SECOND_US / 2, true, false}};
+    for (size_t i = 0; i < sizeof phases / sizeof *phases; i++) {
+        asks.clear = phases[i].clear;
+        for (int request = 0; request < 20; request++) {
+            all.node.now_us += phases[i].interval_us;
+            assert_int_equal(core_node_step(&all.node, asks), FC_OK);
+        }
         assert_true(core_node_sent(&all.node, FC_WIRE_BLOCK, &block));
-        assert_int_equal(block.block.frames.data[0], turns[i].kept ? 1 : 3);
+        assert_int_equal(block.block.frames.data[0], phases[i].kept ? 1 : 3);
     }
     free(text);
     fc_buf_finish(&bytes);
@@ -335,6 +349,7 @@ static bool sends_content(struct fc_session *session)
     struct fc_wire question = feed_since(0, 1), block;
     struct fc_buf bytes = {};
     assert_int_equal(fc_wire_encode(&question, &bytes), FC_OK);
+    pretend_fast_line(session);
     session->wide = true;
     assert_int_equal(core_node_step(&all.node, (struct fc_event){.kind = FC_EVENT_MESSAGE,
                                                                  .link = session->link,
@@ -456,7 +471,7 @@ int main(void)
         TEST(credit_is_not_exceeded),
         TEST(feeds_take_turns_when_a_step_has_room_for_few),
         TEST(a_line_that_takes_all_gets_contents_as_kept),
-        TEST(small_feeds_go_as_they_are_kept_once_the_line_has_taken_some),
+        TEST(small_feeds_go_as_they_are_kept_while_the_line_is_fast),
         TEST(a_damaged_content_is_left_out),
         TEST(credit_is_bounded_and_none_ends_it),
         TEST(a_walk_gets_nodes_or_entries),
