@@ -13,6 +13,9 @@ import struct
 import subprocess
 import threading
 import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import Self
 
 TUNSETIFF, IFF_TUN, IFF_NO_PI = 0x400454CA, 0x0001, 0x1000
 DEVICE = "slow0"
@@ -21,33 +24,42 @@ ADDRESSES = ("10.77.0.1", "10.77.0.2")
 TICK_S = 0.001  # the relay's resolution
 
 
-def open_tun(namespace):
-    """Creates the device in a namespace and returns its descriptor."""
+@contextmanager
+def entered(namespace: str) -> Iterator[None]:
+    """The sockets and processes that this thread creates in the block belong to the namespace."""
     with open("/proc/thread-self/ns/net", "rb") as home, \
             open(f"/run/netns/{namespace}", "rb") as there:
         os.setns(there, os.CLONE_NEWNET)
         try:
-            tun = os.open("/dev/net/tun", os.O_RDWR | os.O_NONBLOCK)
-            request = struct.pack("16sH22x", DEVICE.encode(), IFF_TUN | IFF_NO_PI)
-            fcntl.ioctl(tun, TUNSETIFF, request)
+            yield
         finally:
             os.setns(home, os.CLONE_NEWNET)
+
+
+def open_tun(namespace):
+    """Creates the device in a namespace and returns its descriptor."""
+    with entered(namespace):
+        tun = os.open("/dev/net/tun", os.O_RDWR | os.O_NONBLOCK)
+        request = struct.pack("16sH22x", DEVICE.encode(), IFF_TUN | IFF_NO_PI)
+        fcntl.ioctl(tun, TUNSETIFF, request)
     return tun
 
 
 class Link:
     """As a context: the namespaces are removed at its end."""
 
-    def __init__(self, round_trip_ms, mbit):
+    def __init__(self, round_trip_ms: int, mbit: float) -> None:
         self.delay_s = round_trip_ms / 2000
         self.mbit = mbit
-        self.namespaces = []
-        self.tuns = []
+        self.namespaces: list[str] = []
+        self.tuns: list[int] = []
         self.ending = False
         self.relay = threading.Thread(target=self.carry)
-        self.timeline = []  # (time, bytes delivered to the replica so far, with IP headers)
+        # (time, bytes delivered to the replica so far, with IP headers)
+        self.timeline: list[tuple[float, int]] = []
+        self.returned = 0  # bytes delivered to the source, likewise
 
-    def __enter__(self):
+    def __enter__(self) -> Self:
         try:
             for side in (SOURCE, REPLICA):
                 self.add_side(side)
@@ -57,7 +69,7 @@ class Link:
         self.relay.start()
         return self
 
-    def __exit__(self, *_):
+    def __exit__(self, *_: object) -> None:
         self.ending = True
         if self.relay.is_alive():
             self.relay.join()
@@ -84,7 +96,7 @@ class Link:
         """The command line that runs a command in one of the namespaces."""
         return ["ip", "netns", "exec", self.namespaces[side], *command]
 
-    def delivered(self):
+    def delivered(self) -> int:
         """Bytes that have reached the replica's side."""
         return self.timeline[-1][1] if self.timeline else 0
 
@@ -121,5 +133,7 @@ class Link:
                 count += os.write(self.tuns[1 - side], queue.popleft()[1])
             except OSError:
                 pass  # a lost packet
-        if side == SOURCE and count:
+        if side == REPLICA:
+            self.returned += count
+        elif count:
             self.timeline.append((now, self.delivered() + count))

@@ -8,6 +8,7 @@ import subprocess
 import sys
 import tempfile
 import time
+from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
 
@@ -16,7 +17,7 @@ from beside.tools import ROOT
 PATIENCE_S = 600
 
 
-def until(reached, what, busily=False):
+def until(reached: Callable[[], object], what: str, busily: bool = False) -> None:
     """Waits until `reached()`. Asks again after a hundredth of the time so far, or at once."""
     start = time.monotonic()
     while not reached():
@@ -42,7 +43,7 @@ def children(pid: int | str) -> list[str]:
     return found
 
 
-def taken_alone(pid):
+def taken_alone(pid: int | str) -> tuple[int, int, int]:
     """By a process and its ended children: ticks, and two counts of bytes written."""
     fields = status(pid)
     lines = Path(f"/proc/{pid}/io").read_text("ascii").splitlines()

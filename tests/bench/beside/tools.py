@@ -1,15 +1,18 @@
-"""Builds or installs the programs that a benchmark runs."""
+"""Builds or installs the programs that a benchmark runs, and runs the benchmark itself."""
 
 import os
 import shutil
+import signal
 import subprocess
 import sys
+from collections.abc import Callable
 from pathlib import Path
+from typing import NoReturn
 
 ROOT = Path(__file__).resolve().parents[3]
 
 
-def need(section, *programs):
+def need(section: str, *programs: str) -> None:
     """Installs that section of node/debian-packages if a program is missing."""
     if not all(shutil.which(program) for program in programs):
         subprocess.run([ROOT / "node/install-packages", section], stdout=sys.stderr, check=True)
@@ -33,3 +36,20 @@ def build_release(commit: str, folder: Path) -> Path:
     subprocess.run([ROOT / "tests/release/build", commit, program, "--optimised", "--with-pair"],
                    stdout=sys.stderr, check=True)
     return program
+
+
+def terminate(*_: object) -> NoReturn:
+    """Exits through the clean-up, which a second signal must not interrupt."""
+    signal.signal(signal.SIGTERM, signal.SIG_IGN)
+    sys.exit(143)
+
+
+def run_main(name: str, main: Callable[[], int]) -> NoReturn:
+    """Exits with the status of `main`, or with one line that says why it failed."""
+    signal.signal(signal.SIGTERM, terminate)
+    try:
+        sys.exit(main())
+    except KeyboardInterrupt:
+        sys.exit(130)
+    except (RuntimeError, OSError, subprocess.CalledProcessError) as error:
+        sys.exit(f"{name}: {error}")
