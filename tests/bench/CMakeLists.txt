@@ -21,3 +21,7 @@ add_executable(fedcat-pair beside/pair.c bench.c daemons.c offers.c)
 target_link_libraries(fedcat-pair PRIVATE fc_test_support)
 add_executable(fedcat-floor beside/floor.c bench.c)
 target_link_libraries(fedcat-floor PRIVATE fc_test_support PkgConfig::ZMQ PkgConfig::SODIUM)
+
+# Feeds of many sizes, and the bytes that it takes to fetch them: tests/bench/joining.
+add_executable(fedcat-feeds beside/feeds.c offers.c)
+target_link_libraries(fedcat-feeds PRIVATE fc_test_support)
