@@ -247,6 +247,7 @@ static void on_event(struct fc_core *core, const struct fc_event *event)
         if (session) {
             fc_line_note_progress(core, session, event->unread_bytes);
             fc_catchup_heard(core, session);
+            fc_ping_acknowledge(core, session);
         }
         break;
     case FC_EVENT_WRITABLE:

@@ -54,6 +54,13 @@ void fc_ping_heard(const struct fc_core *core, struct fc_session *session)
     session->pings_lost = 0;
 }
 
+void fc_ping_acknowledge(struct fc_core *core, struct fc_session *session)
+{
+    if (session->state == FC_SESSION_OPEN && !session->blocked &&
+        core->now_us - session->sent_us >= FC_PING_ACKNOWLEDGE_US)
+        send(core, session, FC_WIRE_PONG, 0);
+}
+
 void fc_ping_probe(struct fc_core *core, struct fc_session *session)
 {
     send(core, session, FC_WIRE_PING, session->ping_nonce);

@@ -1,6 +1,7 @@
 #include "net/session/backlog.h"
 
 #include "net/session/line.h"
+#include "net/session/pending.h"
 
 static void give_turn(struct fc_core *core, struct fc_session *session)
 {
@@ -126,10 +127,11 @@ void fc_backlog_review(struct fc_core *core)
     if (!reader || owes_answer(reader))
         return;
     const struct fc_sync *sync = &reader->sync;
-    const bool has_little_left = sync->state == FC_SYNC_IDLE &&
-                                 sync->index <= sync->reached + FC_BACKLOG_ROWS &&
-                                 reader->pending_count <= FC_BACKLOG_ROWS;
-    const bool is_stuck = core->budget.transfers == 0 && core->now_us >= core->backlog.lease_us;
+    const bool has_read_log =
+        sync->state == FC_SYNC_IDLE && sync->index <= sync->reached + FC_BACKLOG_ROWS;
+    const bool has_little_left = has_read_log && reader->pending_count <= FC_BACKLOG_ROWS;
+    const bool is_stuck = (has_read_log || !fc_pending_has_room(reader)) &&
+                          core->budget.transfers == 0 && core->now_us >= core->backlog.lease_us;
     if (has_little_left || is_stuck)
         end_turn(core);
     else if (core->now_us < core->backlog.lease_us)

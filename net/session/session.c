@@ -114,6 +114,7 @@ void fc_session_send_bytes(struct fc_core *core, struct fc_session *session, str
     }
     if (message->failed)
         core->err = FC_E_NOMEM;
+    session->sent_us = core->now_us;
     session->messages_out++;
     session->bytes_out += message->len;
     if (!session->blocked) {

@@ -147,7 +147,7 @@ struct fc_session {
     uint64_t probe_at_us; /* net/core/hub_failure_detector.h */
     uint32_t probe_waits;
 
-    uint64_t heard_us;     /* when anything last arrived */
+    uint64_t heard_us, sent_us; /* when anything last arrived, and was sent */
     uint64_t unread_bytes; /* that have arrived of the next message */
     struct fc_echo {       /* net/session/line.h */
         bool is_under_way;

@@ -386,7 +386,7 @@ static void many_slow_publishers_get_through_at_once(void **state)
     begin(nodes, 256000);
     for (uint32_t i = 1; i < nodes; i++)
         publish(i, 0, 5 * LARGE, DOCUMENT_BYTES);
-    for (int t = 0; t < 60; t++) { fc_world_run(scene.world, SECOND_US); int c = 0; for (uint32_t i = 1; i < nodes; i++) c += is_current(PUBLISHER, i); printf("%d:%d ", t, c); }
+    fc_world_run(scene.world, UINT64_C(20) * SECOND_US);
     for (uint32_t i = 1; i < nodes; i++)
         assert_true(is_current(PUBLISHER, i));
 }
