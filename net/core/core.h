@@ -129,9 +129,12 @@ void fc_core_get_status(const struct fc_core *core, struct fc_core_status *out);
 /* Calls `each` for every peer's heads that wait because they are dated in the future. */
 void fc_core_future_heads(const struct fc_core *core,
                           void (*each)(void *ctx, const struct fc_head *head), void *ctx);
-/* The entries of the feeds that are still to be caught up, by their signed heads, at the peer that
- * has the most. */
-uint64_t fc_core_entries_announced(const struct fc_core *core);
+/* What is still to be caught up, by the signed heads, at the peer that has the most. */
+struct fc_core_announced {
+    uint64_t feeds, entries;
+    bool is_partial; /* a backlog is being read, so more heads may follow */
+};
+struct fc_core_announced fc_core_get_announced(const struct fc_core *core);
 
 /* Progress towards the catalogue that the connected peers have announced so far. */
 struct fc_core_transfer {

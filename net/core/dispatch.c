@@ -195,13 +195,13 @@ static bool acknowledges_blocks(const struct fc_session *session, const struct f
            (message->kind == FC_WIRE_FEED && session->bytes_out >= FC_BLOCK_BYTES);
 }
 
-/* A link counts as `wide` if it has carried a mebibyte within a second, and its send queue is empty
- * (`clear`) when the peer acknowledges blocks. The empty queue alone shows nothing, because a peer
- * asks for no more than its line takes. */
+/* A link counts as `wide` if it carries 8 MiB a second, and its send queue is empty (`clear`) when
+ * the peer acknowledges blocks. The empty queue alone shows nothing, because a peer asks for no
+ * more than its line takes. */
 static void measure_link(const struct fc_core *core, struct fc_session *session, bool is_clear)
 {
-    enum { SAMPLE_BYTES = 1024 * 1024 };
-    const bool is_in_time = core->now_us - session->paced_us < FC_SECOND_US;
+    enum { SAMPLE_BYTES = 2 * 1024 * 1024, SAMPLE_US = FC_SECOND_US / 4 };
+    const bool is_in_time = core->now_us - session->paced_us < SAMPLE_US;
     if (!is_in_time || session->bytes_out - session->paced_bytes >= SAMPLE_BYTES) {
         session->is_fast = is_in_time;
         session->paced_us = core->now_us;

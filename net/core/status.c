@@ -141,23 +141,23 @@ void fc_core_future_heads(const struct fc_core *core,
 
 static uint64_t entries_of(const struct fc_pending *pending)
 {
-    struct fc_record record;
-    struct fc_head head;
-    if (pending->wait != FC_WAIT_LOAD || fc_record_parse(pending->bytes, &record) != FC_OK ||
-        fc_head_parse(&record, &head) != FC_OK)
-        return 0;
-    return head.entries < UINT32_MAX ? head.entries : UINT32_MAX;
+    return pending->wait == FC_WAIT_LOAD ? fc_earlier(pending->entries, UINT32_MAX) : 0;
 }
 
-uint64_t fc_core_entries_announced(const struct fc_core *core)
+struct fc_core_announced fc_core_get_announced(const struct fc_core *core)
 {
-    uint64_t most = 0;
+    struct fc_core_announced most = {.is_partial = core->backlog.reader != nullptr};
     for (uint32_t i = 0; i < core->session_count; i++) {
-        uint64_t entries = 0;
-        for (uint32_t j = 0; j < core->sessions[i]->pending_count; j++)
-            if (!fc_space_waiting(core, &core->sessions[i]->pending[j].participant))
-                entries += entries_of(&core->sessions[i]->pending[j]);
-        most = entries > most ? entries : most;
+        uint64_t feeds = 0, entries = 0;
+        for (uint32_t j = 0; j < core->sessions[i]->pending_count; j++) {
+            const struct fc_pending *pending = &core->sessions[i]->pending[j];
+            if (entries_of(pending) == 0 || fc_space_waiting(core, &pending->participant))
+                continue;
+            feeds++;
+            entries += entries_of(pending);
+        }
+        most.feeds = feeds > most.feeds ? feeds : most.feeds;
+        most.entries = entries > most.entries ? entries : most.entries;
     }
     return most;
 }

@@ -139,6 +139,8 @@ static fc_version last_surviving_version(const struct fc_ledger *ledger,
 void fc_best_head_moved(struct fc_core *core, const struct fc_hash *participant, fc_version before,
                         fc_version after)
 {
+    if (before == 0) /* a new feed has nothing to lose */
+        return;
     const struct fc_ledger *ledger = fc_replica_ledger(core->config.replica);
     const fc_version kept = last_surviving_version(ledger, participant, before, after);
     struct fc_participant member;

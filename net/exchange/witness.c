@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "net/session/heard.h"
-#include "net/session/state_digest.h"
 #include "store/util/list.h"
 
 static struct fc_doubt *find(struct fc_core *core, const struct fc_key *node_key)
@@ -45,9 +44,9 @@ static struct fc_doubt *add(struct fc_core *core, const struct fc_key *node_key)
 static const struct fc_moment *match(struct fc_core *core, const struct fc_hash *digest,
                                      struct fc_moment *present)
 {
-    struct fc_hash heads, records;
-    fc_state_digests(core, &heads, &records);
-    if (fc_hash_eq(&heads, digest)) {
+    struct fc_digest held;
+    enum fc_err err = fc_replica_digest(core->config.replica, &held);
+    if (!fc_core_store_failed(core, err) && err == FC_OK && fc_hash_eq(&held.hash, digest)) {
         *present = (struct fc_moment){.from_ms = core->state_ms};
         return present;
     }

@@ -115,12 +115,6 @@ void fc_backlog_note_block(struct fc_core *core)
         core->backlog.lease_us = core->now_us + FC_BACKLOG_LEASE_US;
 }
 
-bool fc_backlog_involves(const struct fc_core *core, const struct fc_session *session)
-{
-    return core->backlog.reader &&
-           (core->backlog.reader == session || session->sync.wait.is_waiting);
-}
-
 void fc_backlog_review(struct fc_core *core)
 {
     const struct fc_session *reader = core->backlog.reader;

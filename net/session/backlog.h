@@ -32,7 +32,11 @@ void fc_backlog_note_block(struct fc_core *core);
 
 /* Whether a backlog is being read, and this peer is its reader or waits. Such a peer is ahead of
  * this node, and need not hear of each record that is fetched. */
-bool fc_backlog_involves(const struct fc_core *core, const struct fc_session *session);
+static inline bool fc_backlog_involves(const struct fc_core *core, const struct fc_session *session)
+{
+    return core->backlog.reader &&
+           (core->backlog.reader == session || session->sync.wait.is_waiting);
+}
 
 /* Ends the turn if the reader has little left, or nothing that can be fetched. */
 void fc_backlog_review(struct fc_core *core);

@@ -172,6 +172,7 @@ bool fc_pending_add(struct fc_core *core, const struct fc_pending_source *from, 
     if (head) {
         pending->participant = head->participant;
         pending->version = head->version;
+        pending->entries = head->entries;
     }
     if (wait == FC_WAIT_LOAD) {
         pending->may_be_borrowed = !from->pushed && fc_backlog_involves(core, session);

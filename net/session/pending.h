@@ -37,6 +37,7 @@ struct fc_pending {
     struct fc_hash hash;
     struct fc_hash participant; /* of a head */
     fc_version version;
+    uint64_t entries;     /* of a head's feed */
     uint64_t news;        /* the id of an announced item (struct fc_spread_item) */
     uint64_t due_us;      /* when to retry or fetch it */
     bool is_pushed;       /* the peer sent it without being asked */

@@ -15,7 +15,8 @@ static uint64_t bytes_received(const struct fc_first_sync *sync)
     return stats.bytes_in;
 }
 
-static void defer_index(struct fc_first_sync *sync, uint64_t now_us, uint64_t entries)
+static void defer_index(struct fc_first_sync *sync, uint64_t now_us,
+                        struct fc_core_announced announced)
 {
     sync->decided = true;
     if (fc_replica_index_discard(sync->replica) != FC_OK)
@@ -23,8 +24,8 @@ static void defer_index(struct fc_first_sync *sync, uint64_t now_us, uint64_t en
     sync->until_us = now_us + PERIOD_US;
     sync->bytes_in = bytes_received(sync);
     fc_log_say(sync->log, FC_LOG_INFO,
-               "first sync: fetching %" PRIu64 " entries; the search index is built afterwards",
-               entries);
+               "first sync: fetching %" PRIu64 " entries%s; the search index is built afterwards",
+               announced.entries, announced.is_partial ? " or more" : "");
 }
 
 /* Defers the index once peers announce a large catalogue to a new node. It decides against that if
@@ -37,22 +38,23 @@ static void decide_whether_to_defer(struct fc_first_sync *sync, uint64_t now_us)
     if (fc_replica_digest(sync->replica, &stored) != FC_OK)
         return;
     fc_core_get_status(sync->core, &status);
-    uint64_t announced = fc_core_entries_announced(sync->core);
-    /* `announced` counts the entries of the feeds that are still to be fetched. A few stored
-     * entries do not make the node established if they come from the sync that began when it was
-     * empty. */
-    bool arriving = sync->begun && announced > 0 && stored.entries < FC_FIRST_SYNC_LARGE;
+    const struct fc_core_announced announced = fc_core_get_announced(sync->core);
+    const bool is_fetching = announced.entries > 0 || announced.is_partial;
+    /* A few stored entries do not make the node established if they come from the sync that began
+     * when it was empty. */
+    bool arriving = sync->begun && is_fetching && stored.entries < FC_FIRST_SYNC_LARGE;
     if (status.synced_ms != 0 || (stored.entries > 0 && !arriving))
         sync->decided = true;
-    else if (announced >= FC_FIRST_SYNC_LARGE)
+    else if (announced.entries >= FC_FIRST_SYNC_LARGE || announced.feeds >= FC_FIRST_SYNC_FEEDS)
         defer_index(sync, now_us, announced);
-    sync->begun = announced > 0;
+    sync->begun = is_fetching;
 }
 
 /* Lets indexing start once nothing is left to fetch, or a period has brought too little data. */
 static void renew_wait(struct fc_first_sync *sync, uint64_t now_us)
 {
-    if (fc_core_entries_announced(sync->core) == 0) {
+    const struct fc_core_announced announced = fc_core_get_announced(sync->core);
+    if (announced.entries == 0 && !announced.is_partial) {
         sync->until_us = 0;
     } else if (now_us >= sync->until_us) {
         uint64_t bytes = bytes_received(sync);

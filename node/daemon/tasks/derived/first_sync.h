@@ -8,7 +8,12 @@
 #include "net/transport/transport.h"
 #include "node/state/config/log.h"
 
-enum { FC_FIRST_SYNC_LARGE = 20000 }; /* entries; fewer are indexed in a fraction of a second */
+enum {
+    FC_FIRST_SYNC_LARGE = 20000, /* entries; fewer are indexed in a fraction of a second */
+    /* Peers announce only about a thousand feeds at a time, and many small feeds are slow to index
+     * one by one. */
+    FC_FIRST_SYNC_FEEDS = 500,
+};
 
 struct fc_first_sync {
     struct fc_replica *replica;

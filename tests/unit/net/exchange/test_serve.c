@@ -326,12 +326,12 @@ static void small_feeds_go_as_they_are_kept_while_the_line_is_fast(void **state)
         uint64_t interval_us;
         bool clear, kept;
     } phases[] = {{FC_SECOND_US / 2, true, false},
-                  {FC_SECOND_US / 20, true, true},
-                  {FC_SECOND_US / 20, false, false},
+                  {FC_SECOND_US / 100, true, true},
+                  {FC_SECOND_US / 100, false, false},
                   {FC_SECOND_US / 2, true, false}};
     for (size_t i = 0; i < sizeof phases / sizeof *phases; i++) {
         asks.clear = phases[i].clear;
-        for (int request = 0; request < 20; request++) {
+        for (int request = 0; request < 30; request++) {
             all.node.now_us += phases[i].interval_us;
             assert_int_equal(core_node_step(&all.node, asks), FC_OK);
         }
