@@ -78,12 +78,15 @@ static int compare_offsets(const void *a, const void *b)
     return (x->offset_ms > y->offset_ms) - (x->offset_ms < y->offset_ms);
 }
 
-/* There must be at least one vote. */
+/* There must be at least one vote. Of two middle votes, the one nearer to this node's clock counts.
+ * But a clock that is far ahead of both is no guide, and an early date does less harm. */
 static int64_t median_offset_ms(struct ballot *ballot)
 {
     qsort(ballot->votes, ballot->count, sizeof *ballot->votes, compare_offsets);
     const int64_t lower_ms = ballot->votes[(ballot->count - 1) / 2].offset_ms;
     const int64_t upper_ms = ballot->votes[ballot->count / 2].offset_ms;
+    if (upper_ms < ballot->own_offset_ms && !fc_clocks_agree(upper_ms, ballot->own_offset_ms))
+        return lower_ms;
     return is_nearer_to_own_clock(ballot, upper_ms, lower_ms) ? upper_ms : lower_ms;
 }
 
