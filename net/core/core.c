@@ -191,8 +191,14 @@ static void restart_spread(struct fc_core *core)
     core->spread = fresh;
 }
 
+void fc_core_forget_catch_ups(struct fc_core *core)
+{
+    core->heard.nodes = core->heard.operators = (struct fc_heard_count){};
+}
+
 static void on_reset(struct fc_core *core)
 {
+    fc_core_forget_catch_ups(core);
     fc_catchup_reset(core);
     fc_block_cache_clear(core);
     for (uint32_t i = 0; i < core->session_count; i++)

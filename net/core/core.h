@@ -77,6 +77,9 @@ void fc_core_hub_at(struct fc_core *core, size_t index, struct fc_named_hub *out
  * but no entries or contents, and requests for them wait. For a store that may hold what has since
  * been erased. Call it between steps. */
 void fc_core_withhold(struct fc_core *core, uint64_t accepted_ms);
+/* Forgets with whom the node has caught up, because that data may not have been stored. RESET does
+ * so too; call this if the signing gate may be updated before that event. */
+void fc_core_forget_catch_ups(struct fc_core *core);
 
 /* What `status` and `peers` show. */
 enum fc_peer_state { FC_PEER_DIALLING, FC_PEER_GREETING, FC_PEER_CHARTERS, FC_PEER_OPEN };

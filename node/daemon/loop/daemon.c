@@ -95,6 +95,7 @@ static bool run_batch(struct fc_daemon *d)
         return full;
     }
     fc_effects_clear(&d->effects);
+    fc_core_forget_catch_ups(d->core);
     d->lost = true;
     fc_daemon_note_failure(d, err);
     return false;
