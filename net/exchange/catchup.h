@@ -156,9 +156,17 @@ bool fc_catchup_is_suspect(const struct fc_core *core, const struct fc_session *
 /* Starts the timeout for the transfer's next block. */
 void fc_catchup_await_block(const struct fc_core *core, struct fc_catchup *load);
 
-/* Returns when the transfer runs out of its allowance against another peer, unless more arrives. */
+/* What is known of a peer that could take a transfer over. */
+enum fc_rival {
+    FC_RIVAL_UNTRIED, /* it may be much faster */
+    FC_RIVAL_SLOW,    /* the line was of late full for it too */
+    FC_RIVAL_SUSPECT,
+};
+enum fc_rival fc_catchup_rival(const struct fc_core *core, const struct fc_session *session);
+
+/* Returns when the transfer runs out of its allowance against such a peer, unless more arrives. */
 uint64_t fc_catchup_stalls_at_us(const struct fc_core *core, const struct fc_catchup *load,
-                                 bool is_rival_suspect);
+                                 enum fc_rival rival);
 
 /* Whether the sender is at fault if the transfer's link ends now. */
 bool fc_catchup_is_slow(const struct fc_core *core, const struct fc_catchup *load);

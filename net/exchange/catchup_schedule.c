@@ -219,9 +219,9 @@ static bool is_rival(const struct fc_core *core, const struct fc_catchup *load,
 
 /* Whether the transfer has used up its allowance against this kind of rival, and the line has room
  * for one. Until then, this makes the scheduler look again in time. */
-static bool has_stalled(struct fc_core *core, const struct fc_catchup *load, bool is_rival_suspect)
+static bool has_stalled(struct fc_core *core, const struct fc_catchup *load, enum fc_rival rival)
 {
-    const uint64_t stalls_at_us = fc_catchup_stalls_at_us(core, load, is_rival_suspect);
+    const uint64_t stalls_at_us = fc_catchup_stalls_at_us(core, load, rival);
     if (core->now_us + ECHOES_US < stalls_at_us) {
         /* The speed that is asked for may rise meanwhile. */
         const uint64_t at_us = fc_earlier(stalls_at_us - ECHOES_US, core->now_us + FC_SECOND_US);
@@ -234,7 +234,7 @@ static bool has_stalled(struct fc_core *core, const struct fc_catchup *load, boo
         core->stall_at_us = fc_earlier(core->stall_at_us, stalls_at_us);
     for (uint32_t i = 0; i < core->session_count && load->used; i++) {
         struct fc_session *session = core->sessions[i];
-        if (fc_catchup_is_suspect(core, session) == is_rival_suspect &&
+        if (fc_catchup_rival(core, session) == rival &&
             is_rival(core, load, session) && fc_line_has_room_for(core, session) && is_overdue) {
             core->catchup_next = i; /* this one has just answered */
             return true;
@@ -256,7 +256,9 @@ static void move_stalled_transfers(struct fc_core *core)
     core->stall_at_us = core->budget.transfers != 0 ? core->now_us + FC_SECOND_US : FC_NEVER;
     for (uint32_t i = 0; i < core->load_count; i++) {
         struct fc_catchup *load = core->loads[i];
-        if (awaits_peer(load) && (has_stalled(core, load, false) || has_stalled(core, load, true)))
+        if (awaits_peer(load) &&
+            (has_stalled(core, load, FC_RIVAL_UNTRIED) || has_stalled(core, load, FC_RIVAL_SLOW) ||
+             has_stalled(core, load, FC_RIVAL_SUSPECT)))
             fc_catchup_move(core, load);
     }
 }

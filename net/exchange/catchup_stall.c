@@ -14,26 +14,34 @@ bool fc_catchup_is_suspect(const struct fc_core *core, const struct fc_session *
     return failed_us != 0 && core->now_us - failed_us < FC_SUSPECT_US;
 }
 
+enum fc_rival fc_catchup_rival(const struct fc_core *core, const struct fc_session *session)
+{
+    if (fc_catchup_is_suspect(core, session))
+        return FC_RIVAL_SUSPECT;
+    return fc_line_was_full_for(core, session) ? FC_RIVAL_SLOW : FC_RIVAL_UNTRIED;
+}
+
 /* The time that a transfer gets even if nothing arrives. It must not grow with each move against a
  * peer that is not suspect: colluders that stall in turn could then outlast any audit of an honest
  * hub. An update gets longer than a new feed, because its sender serves its peers in turns. */
 static uint64_t base_allowance_us(const struct fc_core *core, const struct fc_catchup *load,
-                                  bool is_rival_suspect)
+                                  enum fc_rival rival)
 {
-    if (is_rival_suspect)
+    if (rival == FC_RIVAL_SUSPECT)
         return (uint64_t)FC_STALL_FALLBACK_US << fc_backoff_moves(core, &load->participant);
     if (fc_catchup_is_suspect(core, load->session))
         return FC_STALL_SUSPECT_US;
     return load->is_update ? FC_STALL_US : FC_STALL_NEW_US;
 }
 
-/* The speed that is asked of the sender. Where nothing is urgent, a small share of what the line is
- * known to carry is enough. Each move halves the speed, because the next peer may be no faster. */
+/* The speed that is asked of the sender. A small share of what the line is known to carry is
+ * enough, unless another peer may bring an update much sooner. Each move halves the speed, because
+ * the next peer may be no faster. */
 static uint64_t asked_bytes_per_s(const struct fc_core *core, const struct fc_catchup *load,
-                                  bool is_rival_suspect)
+                                  enum fc_rival rival)
 {
     uint64_t speed = FC_STALL_BYTES_PER_S;
-    if (!load->is_update || is_rival_suspect) {
+    if (!load->is_update || rival != FC_RIVAL_UNTRIED) {
         const uint64_t quarter = fc_line_peak(core) / 4;
         const uint64_t total = quarter > FC_SLOW_BYTES_PER_S ? quarter : FC_SLOW_BYTES_PER_S;
         speed = fc_earlier(speed, total / core->budget.senders);
@@ -55,11 +63,11 @@ static uint64_t earning_bytes(const struct fc_core *core, const struct fc_catchu
 }
 
 uint64_t fc_catchup_stalls_at_us(const struct fc_core *core, const struct fc_catchup *load,
-                                 bool is_rival_suspect)
+                                 enum fc_rival rival)
 {
-    const uint64_t base_us = load->begun_us + base_allowance_us(core, load, is_rival_suspect);
+    const uint64_t base_us = load->begun_us + base_allowance_us(core, load, rival);
     return base_us + (earning_bytes(core, load) * FC_SECOND_US /
-                      asked_bytes_per_s(core, load, is_rival_suspect));
+                      asked_bytes_per_s(core, load, rival));
 }
 
 bool fc_catchup_is_slow(const struct fc_core *core, const struct fc_catchup *load)

@@ -3,6 +3,7 @@
 enum {
     SLOT_US = FC_SECOND_US / FC_LINE_SLOTS,
     ARRIVING_US = 3 * FC_SECOND_US / 2, /* after the last progress, a queue may still be draining */
+    QUEUED_MEMORY_US = 60 * FC_SECOND_US,
 };
 
 /* -- the rate ---------------------------------------------------------------------------------- */
@@ -57,6 +58,8 @@ void fc_line_note_progress(struct fc_core *core, struct fc_session *session, uin
         count(core, unread_bytes - session->unread_bytes);
     session->unread_bytes = unread_bytes;
     core->line.progress_us = core->now_us;
+    if (fc_line_peak(core) < FC_LINE_FAST_BYTES_PER_S)
+        session->queued_us = core->now_us;
 }
 
 void fc_line_expect(struct fc_core *core)
@@ -129,6 +132,11 @@ bool fc_line_has_room_for(struct fc_core *core, struct fc_session *session)
            (fc_line_is_idle(core) && is_recent && echo->took_us < FC_ECHO_IDLE_US);
 }
 
+bool fc_line_was_full_for(const struct fc_core *core, const struct fc_session *session)
+{
+    return session->queued_us != 0 && core->now_us - session->queued_us < QUEUED_MEMORY_US;
+}
+
 /* The quickest answer stands for the round trip without a queue. One that is much quicker than all
  * before shows that those were not prompt. */
 void fc_line_note_pong(struct fc_core *core, struct fc_session *session, uint64_t nonce)
@@ -144,6 +152,8 @@ void fc_line_note_pong(struct fc_core *core, struct fc_session *session, uint64_
     }
     const bool is_prompt =
         echo->quickest_us <= FC_ECHO_QUICKEST_US && took_us < echo->quickest_us + FC_ECHO_DELAY_US;
+    if (took_us > FC_ECHO_QUICKEST_US)
+        session->queued_us = core->now_us;
     echo->prompt_count = is_prompt ? echo->prompt_count + 1 : 0;
     echo->next_us = is_prompt ? echo->sent_us + FC_ECHO_US : core->now_us + FC_ECHO_US;
     echo->answered_us = core->now_us;

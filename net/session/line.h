@@ -11,6 +11,7 @@
 
 enum {
     FC_LINE_BUSY_BYTES_PER_S = 8 * 1024,  /* below this rate, the line counts as unused */
+    FC_LINE_FAST_BYTES_PER_S = 256 * 1024,
     FC_LINE_MEMORY_US = 10 * FC_SECOND_US, /* how long a measurement holds */
     FC_LINE_EXCUSE_US = 120 * FC_SECOND_US, /* the longest wait that a full line can excuse */
 
@@ -53,6 +54,10 @@ bool fc_line_times_out(const struct fc_core *core, uint64_t since_us, uint64_t *
 /* Whether this peer's data would get through now. If that is not known, this sends an echo when one
  * is due, and makes the core look again (fc_core_review_at). */
 bool fc_line_has_room_for(struct fc_core *core, struct fc_session *session);
+
+/* Whether this peer's own data or echoes have come slowly within the last minute. Where the line
+ * has a short queue, echoes are prompt now and then although it is full. */
+bool fc_line_was_full_for(const struct fc_core *core, const struct fc_session *session);
 
 /* Handles the nonce of a PONG, which may answer an echo. */
 void fc_line_note_pong(struct fc_core *core, struct fc_session *session, uint64_t nonce);

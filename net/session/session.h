@@ -149,6 +149,7 @@ struct fc_session {
 
     uint64_t heard_us, sent_us; /* when anything last arrived, and was sent */
     uint64_t unread_bytes; /* that have arrived of the next message */
+    uint64_t queued_us;    /* when its data or its echo last came slowly; 0: never */
     struct fc_echo {       /* net/session/line.h */
         bool is_under_way;
         uint32_t prompt_count; /* in a row */
