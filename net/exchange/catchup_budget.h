@@ -1,4 +1,4 @@
-/* The budget of bytes in flight, which all transfers share (protocol.md, "The budget").
+/* The budget of bytes in flight, which all transfers share (protocol.md, "Catching up a feed").
  *
  * It is what the line has lately carried in a second. That keeps the line busy, and other messages
  * wait for about a second at most. On a faster line it doubles with each round trip, because what
