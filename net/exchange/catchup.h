@@ -18,8 +18,8 @@
 #include "net/session/pending.h"
 
 enum {
-    FC_BLOCK_US = 15 * FC_SECOND_US,   /* timeout for a peer's next block */
-    FC_LOADS_LOST_MAX = 3,             /* consecutive timeouts before the session is closed */
+    FC_BLOCK_US = 15 * FC_SECOND_US, /* timeout for a peer's next block */
+    FC_LOADS_LOST_MAX = 3,           /* consecutive timeouts before the session is closed */
 
     /* A transfer is "through" when it is fully received. With `batches`, such feeds wait to be
      * applied together, until one of these limits on their number, size and waiting time is
@@ -32,9 +32,9 @@ enum {
     FC_SUSPECT_US = 600 * FC_SECOND_US, /* after a failed transfer, other peers are asked first */
 
     /* The time that a transfer may take while another peer could do better (catchup_stall.c). */
-    FC_STALL_US = 5 * FC_SECOND_US,          /* for an update */
-    FC_STALL_NEW_US = 2 * FC_SECOND_US,      /* for another feed */
-    FC_STALL_SUSPECT_US = FC_SECOND_US / 2,  /* from a suspect sender */
+    FC_STALL_US = 5 * FC_SECOND_US,           /* for an update */
+    FC_STALL_NEW_US = 2 * FC_SECOND_US,       /* for another feed */
+    FC_STALL_SUSPECT_US = FC_SECOND_US / 2,   /* from a suspect sender */
     FC_STALL_FALLBACK_US = 60 * FC_SECOND_US, /* if the other peer is suspect */
     /* It earns one more second for so many bytes that arrive. Only updates need the higher speed
      * whatever the line is known to carry. */
@@ -44,8 +44,8 @@ enum {
 
     FC_PAUSED_MAX = 8,               /* interrupted full syncs that are kept */
     FC_PAUSED_BYTES_MIN = 64 * 1024, /* one with less than this restarts */
-    FC_PAUSED_S = 3600,                /* how long a larger one is kept */
-    FC_PAUSED_WAIT_S = 10,             /* how long to wait for a peer that can resume it */
+    FC_PAUSED_S = 3600,              /* how long a larger one is kept */
+    FC_PAUSED_WAIT_S = 10,           /* how long to wait for a peer that can resume it */
     /* Changes with at most this much new content may use the disk's reserve, if they do not make
      * the feed larger. */
     FC_SMALL_CHANGES_BYTES = 1024 * 1024,
@@ -75,15 +75,15 @@ struct fc_catchup { /* one feed being brought up to date from one peer */
     struct fc_buf head;   /* the verified head that was reported, and then the one being served */
     struct fc_hash head_hash;
 
-    bool whole;  /* this is a full sync */
-    bool walked; /* a walk has been tried, and is not tried again */
+    bool whole;       /* this is a full sync */
+    bool walked;      /* a walk has been tried, and is not tried again */
     bool is_borrowed; /* another peer has reported the head, so this one may lack it */
-    bool rest;   /* it resumes a paused full sync */
-    bool sound;  /* the first pass of a full sync is in progress, with nothing rejected so far */
+    bool rest;        /* it resumes a paused full sync */
+    bool sound; /* the first pass of a full sync is in progress, with nothing rejected so far */
     fc_version since;  /* the version of the peer's head when the pass began */
     uint32_t restarts; /* of the walk, because the peer's head changed */
 
-    struct fc_credit { /* catchup_budget.c */
+    struct fc_credit {            /* catchup_budget.c */
         bool is_counted;          /* among the transfers that are still receiving */
         uint32_t window;          /* blocks that are granted, and have not arrived */
         uint32_t wide_window;     /* what the window is kept at; 0: it follows the budget */
@@ -95,15 +95,15 @@ struct fc_catchup { /* one feed being brought up to date from one peer */
      * the limits that the feed's quota puts on them. */
     uint64_t items_bytes, frames_bytes, items_max, frames_max;
 
-    uint64_t deadline_us;        /* when the wait for the peer's next message times out */
-    uint64_t heard_us;           /* when that wait began */
+    uint64_t deadline_us; /* when the wait for the peer's next message times out */
+    uint64_t heard_us;    /* when that wait began */
     /* The start and the bytes received, which give its speed. A wait for credit moves the start. */
     uint64_t begun_us, bytes_in;
-    uint64_t needed_bytes;       /* of disk space, as estimated when it began */
+    uint64_t needed_bytes; /* of disk space, as estimated when it began */
 
-    bool is_update;                /* the feed is stored here, or its head was pushed */
+    bool is_update;                        /* the feed is stored here, or its head was pushed */
     uint64_t signed_bytes, signed_entries; /* the feed's size, by the head that was reported */
-    uint64_t session_bytes_before; /* what the peer had sent when the transfer began */
+    uint64_t session_bytes_before;         /* what the peer had sent when the transfer began */
 
     struct fc_prefix *queue; /* the subtrees that a walk has yet to fetch */
     uint32_t queue_count, queue_cap;
@@ -240,7 +240,8 @@ bool fc_backoff_is_for_silence(const struct fc_core *core, const struct fc_hash 
 /* Return and count the feed's stalled transfers, up to FC_STALL_HALVINGS. */
 uint32_t fc_backoff_moves(const struct fc_core *core, const struct fc_hash *participant);
 void fc_backoff_add_move(struct fc_core *core, const struct fc_hash *participant);
-/* Returns the earliest time to ask a suspect peer for the feed again, or 0 if it has not stalled. */
+/* Returns the earliest time to ask a suspect peer for the feed again, or 0 if it has not stalled.
+ */
 uint64_t fc_backoff_moved_until_us(const struct fc_core *core, const struct fc_hash *participant);
 void fc_backoff_forget(struct fc_core *core, const struct fc_hash *participant);
 

@@ -4,7 +4,7 @@
 #include "net/session/line.h"
 
 enum {
-    ENTRY_BYTES = 128,         /* what an entry takes beyond its document, roughly */
+    ENTRY_BYTES = 128,           /* what an entry takes beyond its document, roughly */
     BLOCK_BYTES_MIN = 32 * 1024, /* a smaller block says nothing of the next one */
 };
 

@@ -20,7 +20,8 @@ enum {
     /* Up to so many transfers, a new one goes before more credit for the others. A few large feeds
      * therefore cannot hold up the rest. */
     TRANSFERS_BEFORE_CREDIT = 8,
-    ECHOES_US = FC_ECHOES * FC_ECHO_US, /* the time that it takes to learn whether the line is full */
+    ECHOES_US =
+        FC_ECHOES * FC_ECHO_US, /* the time that it takes to learn whether the line is full */
 };
 
 /* A head that can be fetched now. */
@@ -135,8 +136,10 @@ static bool find_candidate(struct fc_core *core, struct fc_session *session,
         if (!may_begin(core, session))
             return false;
         struct fc_record record;
-        *out = (struct candidate){.session = session, .pending = pending, .is_borrowed = is_borrowed};
-        enum fc_err err = fc_accept_judge(core, pending->bytes, pending->bytes, &record, &out->head);
+        *out =
+            (struct candidate){.session = session, .pending = pending, .is_borrowed = is_borrowed};
+        enum fc_err err =
+            fc_accept_judge(core, pending->bytes, pending->bytes, &record, &out->head);
         if (fc_core_store_failed(core, err))
             return false;
         /* FC_E_GAP means that the head is valid, but does not directly follow the stored one. */
@@ -213,7 +216,8 @@ static bool is_rival(const struct fc_core *core, const struct fc_catchup *load,
     if (find_offer(core, session, &load->participant))
         return true;
     const struct fc_session *lender = lender_of(core, session);
-    const struct fc_pending *offer = lender ? find_offer(core, lender, &load->participant) : nullptr;
+    const struct fc_pending *offer =
+        lender ? find_offer(core, lender, &load->participant) : nullptr;
     return offer && offer->may_be_borrowed;
 }
 
@@ -234,8 +238,8 @@ static bool has_stalled(struct fc_core *core, const struct fc_catchup *load, enu
         core->stall_at_us = fc_earlier(core->stall_at_us, stalls_at_us);
     for (uint32_t i = 0; i < core->session_count && load->used; i++) {
         struct fc_session *session = core->sessions[i];
-        if (fc_catchup_rival(core, session) == rival &&
-            is_rival(core, load, session) && fc_line_has_room_for(core, session) && is_overdue) {
+        if (fc_catchup_rival(core, session) == rival && is_rival(core, load, session) &&
+            fc_line_has_room_for(core, session) && is_overdue) {
             core->catchup_next = i; /* this one has just answered */
             return true;
         }

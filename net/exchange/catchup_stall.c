@@ -66,8 +66,8 @@ uint64_t fc_catchup_stalls_at_us(const struct fc_core *core, const struct fc_cat
                                  enum fc_rival rival)
 {
     const uint64_t base_us = load->begun_us + base_allowance_us(core, load, rival);
-    return base_us + (earning_bytes(core, load) * FC_SECOND_US /
-                      asked_bytes_per_s(core, load, rival));
+    return base_us +
+           (earning_bytes(core, load) * FC_SECOND_US / asked_bytes_per_s(core, load, rival));
 }
 
 bool fc_catchup_is_slow(const struct fc_core *core, const struct fc_catchup *load)

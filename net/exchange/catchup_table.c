@@ -51,12 +51,11 @@ void fc_catchup_table_remove(struct fc_core *core, struct fc_catchup *load)
 void fc_catchup_table_sweep(struct fc_core *core)
 {
     uint32_t kept = 0;
-    for (uint32_t i = 0; i < core->load_count; i++) {
+    for (uint32_t i = 0; i < core->load_count; i++)
         if (core->loads[i]->used)
             core->loads[kept++] = core->loads[i];
         else
             free(core->loads[i]);
-    }
     core->load_count = kept;
 }
 

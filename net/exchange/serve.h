@@ -44,8 +44,9 @@ static inline bool fc_served_shrinks(struct fc_served *served, uint64_t plain_by
 {
     if (packed_bytes <= FC_PACKED_BLOCK_BYTES + (FC_PACKED_BLOCK_BYTES / 4))
         return false;
-    served->plain_bytes =
-        (size_t)(fc_earlier(plain_bytes, FC_BLOCK_OPEN_BYTES) * FC_PACKED_BLOCK_BYTES / packed_bytes) + 1;
+    served->plain_bytes = (size_t)(fc_earlier(plain_bytes, FC_BLOCK_OPEN_BYTES) *
+                                   FC_PACKED_BLOCK_BYTES / packed_bytes) +
+                          1;
     return true;
 }
 

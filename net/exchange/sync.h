@@ -12,7 +12,7 @@ enum {
     FC_SYNCS_MAX = 4,                   /* peers asked at once */
     FC_SYNC_SLOT_US = 2 * FC_SECOND_US, /* a bootstrap peer waits no longer for its turn */
     FC_SYNC_GAP_ROWS = 1024, /* a longer gap is always worth a comparison, if it may be held */
-    FC_AUDIT_US = 120 * FC_SECOND_US,   /* the interval between audits; the peers take turns */
+    FC_AUDIT_US = 120 * FC_SECOND_US, /* the interval between audits; the peers take turns */
     /* For this long after a comparison, this node assumes that it has lost no data. It then skips
      * the audit of a peer whose digests match one of its own past states. */
     FC_AUDIT_TRUST_US = 600 * FC_SECOND_US,

@@ -10,9 +10,9 @@
 #include "net/session/session.h"
 
 enum {
-    FC_BACKLOG_ROWS = 64, /* more unread records than this are a backlog */
-    FC_BACKLOG_LEASE_US = FC_SECOND_US,    /* the most that a reader's lease can last ahead */
-    FC_BACKLOG_BYTES_PER_S = 512 * 1024,   /* new records at this rate keep the lease */
+    FC_BACKLOG_ROWS = 64,                   /* more unread records than this are a backlog */
+    FC_BACKLOG_LEASE_US = FC_SECOND_US,     /* the most that a reader's lease can last ahead */
+    FC_BACKLOG_BYTES_PER_S = 512 * 1024,    /* new records at this rate keep the lease */
     FC_BACKLOG_WAIT_US = 30 * FC_SECOND_US, /* no lease holds a waiting peer back for longer */
     /* A peer that has tried, and was no faster, tries again when so much more has arrived. */
     FC_BACKLOG_RETRY_BYTES = 4 * 1024 * 1024,

@@ -10,14 +10,14 @@
 #include "net/session/session.h"
 
 enum {
-    FC_LINE_BUSY_BYTES_PER_S = 8 * 1024,  /* below this rate, the line counts as unused */
+    FC_LINE_BUSY_BYTES_PER_S = 8 * 1024, /* below this rate, the line counts as unused */
     FC_LINE_FAST_BYTES_PER_S = 256 * 1024,
-    FC_LINE_MEMORY_US = 10 * FC_SECOND_US, /* how long a measurement holds */
+    FC_LINE_MEMORY_US = 10 * FC_SECOND_US,  /* how long a measurement holds */
     FC_LINE_EXCUSE_US = 120 * FC_SECOND_US, /* the longest wait that a full line can excuse */
 
-    FC_ECHOES = 3,                       /* prompt answers in a row show that the line has room */
-    FC_ECHO_US = FC_SECOND_US / 5,       /* between two echoes */
-    FC_ECHO_DELAY_US = 150 * 1000,       /* a prompt answer takes less, beyond the quickest one */
+    FC_ECHOES = 3,                 /* prompt answers in a row show that the line has room */
+    FC_ECHO_US = FC_SECOND_US / 5, /* between two echoes */
+    FC_ECHO_DELAY_US = 150 * 1000, /* a prompt answer takes less, beyond the quickest one */
     FC_ECHO_QUICKEST_US = FC_SECOND_US / 2, /* a longer round trip is taken for a queue */
     FC_ECHO_IDLE_US = 2 * FC_SECOND_US,     /* on an idle line, one answer in this time is enough */
 };

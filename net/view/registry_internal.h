@@ -109,8 +109,8 @@ struct fc_view {
      * dial-only node searches for a better hub at `audit_at_us`. */
     uint64_t now_us, seek_at_us, audit_at_us;
     uint64_t trim_at_us; /* when to look again at a surplus link that had to stay */
-    uint32_t rejected; /* consecutive failures to find a neighbour */
-    bool starved;      /* the last search found no node to ask */
+    uint32_t rejected;   /* consecutive failures to find a neighbour */
+    bool starved;        /* the last search found no node to ask */
     /* Three sets of node keys, whose entries expire:
      * - `avoided`: the node has refused or failed, and is not asked for AVOID_US.
      * - `missed`: the node has failed to respond within the last MISSED_US.

@@ -31,8 +31,8 @@ struct fc_event {
     bool refused; /* DIAL_FAILED: the peer answered, but does not admit this node's key */
     struct fc_span bytes;
     uint64_t unread_bytes; /* PROGRESS: what has arrived, and has not been in a MESSAGE yet */
-    bool crowded; /* MESSAGE: much more input from this peer is waiting */
-    bool clear;   /* MESSAGE: the send queue to this peer is empty */
+    bool crowded;          /* MESSAGE: much more input from this peer is waiting */
+    bool clear;            /* MESSAGE: the send queue to this peer is empty */
 };
 
 #endif

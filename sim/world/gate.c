@@ -79,11 +79,10 @@ static bool expects_peers(const struct fc_world_node *node)
 
 static struct fc_gate_config gate_config(const struct fc_world_node *node)
 {
-    return (struct fc_gate_config){
-        .alone_after_us = alone_after_us,
-        .expects_peers = expects_peers(node),
-        .needs_peer =
-            fc_gate_has_other_operator(fc_replica_ledger(node->replica), &node->node_key)};
+    return (struct fc_gate_config){.alone_after_us = alone_after_us,
+                                   .expects_peers = expects_peers(node),
+                                   .needs_peer = fc_gate_has_other_operator(
+                                       fc_replica_ledger(node->replica), &node->node_key)};
 }
 
 void fc_world_gate_start(struct fc_world *world, struct fc_world_node *node)
