@@ -452,7 +452,8 @@ void fc_catchup_block(struct fc_core *core, struct fc_session *session,
                       const struct fc_wire_block *block)
 {
     struct fc_catchup *load = find(core, session, block->id);
-    fc_catchup_heard(core, session); /* the blocks of an ended transfer may still fill a slow link */
+    /* The blocks of an ended transfer may still fill a slow link. */
+    fc_catchup_heard(core, session);
     if (!load || load->stage == FC_STAGE_WALK || load->stage == FC_STAGE_THROUGH)
         return;
     load->bytes_in += block->items.len + block->frames.len;

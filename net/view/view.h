@@ -61,8 +61,8 @@ struct fc_view_host {
     /* Whether an open peer's answer may be queued behind a long message on this node's line. NULL:
      * it never is. */
     bool (*may_be_queued)(void *ctx, const struct fc_key *key);
-    /* Whether the node is catching up from an open peer, and would lose work with the link. NULL: it
-     * never is. */
+    /* Whether the node is catching up from an open peer, and would lose work with the link.
+     * NULL: it never is. */
     bool (*is_catching_up)(void *ctx, const struct fc_key *key);
     uint64_t (*random)(void *ctx, uint64_t below);
     struct fc_key self;
