@@ -119,6 +119,8 @@ endif()
 # The simulator runs the node's own code in random federations.
 fc_add_test(sim_check COMMAND fedcat-sim check --count 100 --quiet)
 fc_add_test(sim_check_on_disk COMMAND fedcat-sim check --first 20000 --count 50 --store lmdb --quiet)
+# In this run, a feed's later delta has a lower version.
+fc_add_test(sim_check_lower_version COMMAND fedcat-sim check --first 14410635 --count 1 --quiet)
 fc_add_test(sim_check_nightly COMMAND fedcat-sim check --first 101 --count 900 --quiet
             LABELS nightly TIMEOUT 3600)
 fc_add_test(sim_check_on_disk_nightly LABELS nightly TIMEOUT 3600

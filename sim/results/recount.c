@@ -107,7 +107,8 @@ static uint32_t needed_until(const struct replay *replay, uint32_t index, uint32
     return earlier(replay->lives[node].left, replay->lives[delta->node].left);
 }
 
-/* A node that holds a version holds all earlier deltas of the feed. */
+/* A node that holds a version holds all deltas of the feed up to it. After a rollback or a second
+ * recovery, a later delta may have a lower version. */
 static void find_arrivals(struct replay *replay)
 {
     const struct fc_results *results = replay->results;
@@ -122,9 +123,7 @@ static void find_arrivals(struct replay *replay)
         for (uint32_t i = results->feed_newest[event->feed]; i != FC_RESULTS_NONE;
              i = results->deltas[i].older) {
             uint32_t *arrival = arrival_of(replay, i, event->node);
-            if (*arrival != NEVER)
-                break;
-            if (results->deltas[i].version <= event->version &&
+            if (*arrival == NEVER && results->deltas[i].version <= event->version &&
                 results->deltas[i].at_us <= event->at_us)
                 *arrival = at;
         }
