@@ -5,6 +5,7 @@
 #include "net/exchange/arrivals.h"
 #include "net/exchange/findings.h"
 #include "net/exchange/forks.h"
+#include "net/exchange/delta_intake.h"
 #include "net/exchange/want.h"
 #include "net/session/backlog.h"
 #include "net/session/declined.h"
@@ -264,8 +265,8 @@ bool fc_accept_records(struct fc_core *core, struct fc_session *session, const u
     return open && core->err == FC_OK;
 }
 
-static enum fc_err apply(struct fc_core *core, const struct fc_delta *delta,
-                         const struct fc_wire_list *list, uint32_t *bad)
+static enum fc_err apply(struct fc_delta_intake *intake, const struct fc_delta *delta,
+                         const struct fc_wire_list *list)
 {
     struct fc_content *contents = calloc(list->count ? list->count : 1, sizeof *contents);
     struct fc_unpack at;
@@ -274,8 +275,7 @@ static enum fc_err apply(struct fc_core *core, const struct fc_delta *delta,
     fc_wire_items(&at, list);
     for (uint32_t i = 0; i < list->count; i++)
         fc_wire_get_content(&at, NULL, &contents[i]);
-    enum fc_err err =
-        fc_replica_apply(core->config.replica, delta, contents, list->count, core->wall_ms, bad);
+    enum fc_err err = fc_delta_intake_apply(intake, delta, contents, list->count);
     free(contents);
     return err;
 }
@@ -297,28 +297,22 @@ bool fc_accept_delta(struct fc_core *core, const struct fc_pending_source *from,
                      const struct fc_delta *delta, const struct fc_wire_list *contents)
 {
     struct judged_head line = {.index = index, .record = delta->record, .head = delta->head};
-    uint32_t bad = 0;
     judge(core, &line);
     if (line.verdict == FC_E_KNOWN || line.verdict == FC_E_STALE)
         core->deltas_duplicate++;
     if (line.verdict != FC_OK)
         return settle_all(core, from, &line, 1);
-    if (!check_signatures(core, &line, 1)) {
-        fc_session_punish(core, from->session, fc_err_text(FC_E_SIGNATURE));
+    struct fc_delta_intake intake = {core->config.replica, core, core->wall_ms, line.key};
+    enum fc_err err = apply(&intake, delta, contents);
+    if (err == FC_E_SIGNATURE) {
+        fc_session_punish(core, from->session, fc_err_text(err));
         return false;
     }
-    uint64_t needed_bytes;
-    if (!fc_space_fits(core, &line.head, 0, &needed_bytes)) {
-        fc_pending_add(core, from, FC_WAIT_LOAD, line.index, &line.record, &line.head);
-        return from->session->state != FC_SESSION_CLOSED;
-    }
-    fc_space_spend(core, needed_bytes);
-    enum fc_err err = apply(core, delta, contents, &bad);
     if (fc_core_store_failed(core, err))
         return false;
     if (err == FC_OK)
-        applied(core, from, delta, bad);
-    else /* the operations do not lead to the root from here: perhaps its entries do */
+        applied(core, from, delta, intake.bad_count);
+    else /* it waits for disk space, or its entries may lead to the root that its operations miss */
         fc_pending_add(core, from, FC_WAIT_LOAD, line.index, &line.record, &line.head);
     return from->session->state != FC_SESSION_CLOSED;
 }
