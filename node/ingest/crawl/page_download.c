@@ -25,9 +25,11 @@ void fc_answer_rest(uint64_t ms)
         continue;
 }
 
-static bool is_temporary(enum fc_err err, unsigned status)
+/* Some servers answer 403 at their rate limit. Waiting does not get past a bot check. */
+static bool is_temporary(const struct fc_page_download *download)
 {
-    return err == FC_E_IO || fc_fetch_status_is_temporary(status);
+    return fc_fetch_status_is_temporary(download->status) ||
+           (download->status == 403 && download->head.throttled && !download->bot_check);
 }
 
 /* Maps an unsuccessful status to an error and a message. */
@@ -46,7 +48,7 @@ static enum fc_err status_to_error(const struct fc_page_download *download, stru
     if (status == 404 || status == 410) {
         why = "nothing was found at this URL";
         err = FC_E_MISSING;
-    } else if (is_temporary(FC_OK, status)) {
+    } else if (is_temporary(download)) {
         why = "the server is temporarily unavailable";
         err = FC_E_AGAIN;
     }
@@ -172,7 +174,7 @@ enum fc_err fc_page_download_run(struct fc_page_download *download, struct fc_er
         err = attempt_download(download, &request, error);
         download->took_ms = (fc_clock_mono_us() - before_us) / 1000;
         uint64_t retry_ms = download->head.retry_ms;
-        bool may_retry = (err == FC_OK || err == FC_E_IO) && is_temporary(err, download->status);
+        bool may_retry = err == FC_E_IO || (err == FC_OK && is_temporary(download));
         if (!may_retry || retry_ms > LONGEST_WAIT_MS || i + 1 == tries)
             break;
         unsigned backoff_ms = 1000u << (2 * i); /* 1 s, then 4 s */
