@@ -1,20 +1,10 @@
 /* HTTP client for joining through an existing node: fetches the federation's charter and nodes to
- * dial, and submits records for its governors to sign. */
+ * dial, and submits records for its governors to sign. All functions print their errors. */
 #ifndef FC_NODE_GOVERNANCE_MEMBER_CLIENT_H
 #define FC_NODE_GOVERNANCE_MEMBER_CLIENT_H
 
-#include "node/control/cli/cli.h"
+#include "node/governance/member_request.h"
 #include "node/state/config/bootfile.h"
-
-struct fc_member_client;
-
-/* `url` is the node's base URL, such as "https://node.example". Close `*out` even after a failure.
- * All functions in this header print their errors. */
-enum fc_exit fc_member_open(struct fc_cli *cli, const char *url, struct fc_member_client **out);
-void fc_member_close(struct fc_member_client *member); /* accepts NULL */
-
-/* Whether the string is a URL rather than a file name. */
-bool fc_member_is_url(const char *text);
 
 /* Fetches the federation's id and first charter, and verifies that the charter hashes to the id. */
 enum fc_exit fc_member_fetch_federation(struct fc_member_client *member, struct fc_bootfile *out);
@@ -58,6 +48,10 @@ struct fc_member_feed {
 };
 enum fc_exit fc_member_fetch_feed(struct fc_member_client *member,
                                   const struct fc_hash *participant, struct fc_member_feed *out);
+
+/* Whether the node shows the participant. A private one does not, and that is no error. */
+bool fc_member_shows_participant(struct fc_member_client *member,
+                                 const struct fc_hash *participant);
 
 /* Appends a proof (store/core/proof/proof.h) that contains the feed's head. It is not verified. */
 enum fc_exit fc_member_fetch_head_proof(struct fc_member_client *member,

@@ -3,7 +3,7 @@
 Files in FOLDER control it while it runs:
     rate     its bytes per second in each direction; without the file, it has no limit
     cuts     it ends all connections when it has carried each of these numbers of bytes to TO_PORT
-    down     while this file exists, it refuses to carry anything
+    down     it carries nothing more once it has carried this number of bytes to TO_PORT
 It keeps these files up to date:
     sent     the bytes that it has carried to TO_PORT
     calls    the number of connections
@@ -51,7 +51,7 @@ def carry(source, sink, is_outward):
                 if any(before < cut <= counts["sent"] for cut in numbers_in("cuts")):
                     hang_up(ends)
                     break
-            if (folder / "down").exists():
+            if any(counts["sent"] >= limit for limit in numbers_in("down")):
                 break
             time.sleep(max(0, due[is_outward] - time.monotonic()))
             sink.sendall(data)

@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # For tests of slow and unreliable lines. Source it after lib.sh.
 line_tools=$(dirname "$(realpath "${BASH_SOURCE[0]}")")
 

@@ -128,6 +128,7 @@ static enum fc_exit prepare_query(struct fc_cli *cli, struct fc_client *client,
         return fc_client_fail(cli, client, err, "cannot read this node's status");
     }
     *query = (struct fc_receipt_query){.federation = node.federation,
+                                       .may_wait = true,
                                        .timeout_ms = ASK_TIMEOUT_MS,
                                        .source_count = input->url_count};
     fc_config_apply_outbound(&cli->home);
@@ -166,8 +167,10 @@ static bool some_hold_another_head(const struct fc_receipt_query *query)
 
 static enum fc_exit report_sources(const struct fc_cli *cli, const struct fc_receipt_query *query)
 {
+    bool is_any_busy = false;
     for (uint32_t i = 0; i < query->source_count; i++) {
         const struct fc_receipt_source *source = &query->sources[i];
+        is_any_busy = is_any_busy || source->err == FC_E_AGAIN;
         if (source->err != FC_OK) {
             fc_cli_warn(cli, "no receipt from %s: %s%s", source->url, source->error.text,
                         source->err == FC_E_PERMISSION ? " Name its token with --token-file." : "");
@@ -175,7 +178,7 @@ static enum fc_exit report_sources(const struct fc_cli *cli, const struct fc_rec
     }
     if (query->receipt_count == 0) {
         fc_cli_warn(cli, "no proof was written, because no node gave a receipt");
-        return FC_EXIT_FAILED;
+        return is_any_busy ? FC_EXIT_BUSY : FC_EXIT_FAILED;
     }
     fc_cli_note(cli, "%u of %u nodes gave a receipt", query->receipt_count, query->source_count);
     return query->receipt_count < query->source_count ? FC_EXIT_PARTLY : FC_EXIT_OK;

@@ -64,6 +64,14 @@ static enum fc_exit print_taken(struct fc_cli *cli, const char *path, const char
     return fc_cli_print_json(cli, json);
 }
 
+/* Whether the node has not applied the delta, because it lacks documents. */
+static bool is_held(struct fc_unpack *answer)
+{
+    fc_unpack_array(answer, 2, 2);
+    (void)fc_unpack_uint(answer, UINT64_MAX);
+    return fc_unpack_uint(answer, 1) == 1;
+}
+
 static enum fc_exit send_delta(struct fc_cli *cli, const char *path, const struct fc_bundle *bundle)
 {
     struct fc_client *client = NULL;
@@ -74,11 +82,14 @@ static enum fc_exit send_delta(struct fc_cli *cli, const char *path, const struc
     fc_pack_bin(&arguments, bundle->delta);
     fc_message_put_contents(&arguments, bundle->contents, bundle->content_count);
     enum fc_exit status = FC_EXIT_OK;
-    enum fc_err err = fc_client_call(client, FC_VERB_SUBMIT_DELTA, &arguments, NULL);
+    struct fc_unpack answer;
+    enum fc_err err = fc_client_call(client, FC_VERB_SUBMIT_DELTA, &arguments, &answer);
     if (err == FC_E_KNOWN)
         fc_cli_note(cli, "%s: already stored", path);
     else if (err != FC_OK)
         status = fc_client_fail(cli, client, err, path);
+    else if (is_held(&answer))
+        status = fc_client_fail(cli, client, FC_E_MISSING, path);
     else if (cli->json)
         status = print_taken(cli, path, "delta", NULL, NULL);
     else

@@ -20,7 +20,7 @@ enum fc_exit {
     FC_EXIT_PARTLY = 3,  /* some went through, some did not; the ones that did not are listed */
     FC_EXIT_MISSING = 4, /* what was asked for is not there */
     FC_EXIT_REFUSED = 5, /* against the federation's rules: signature, quorum, quota, contested */
-    FC_EXIT_BUSY = 6,    /* in use by another process, or not running */
+    FC_EXIT_BUSY = 6,    /* in use by another process, busy, or not running */
 };
 /* The status for an error. */
 enum fc_exit fc_cli_exit(enum fc_err err);

@@ -1,8 +1,9 @@
 #include "node/control/proofs/receipt_client.h"
 
+#include <poll.h>
 #include <string.h>
 
-#include "node/os/fetch.h"
+#include "node/os/fetch_retry.h"
 #include "store/util/json/json.h"
 #include "store/util/text.h"
 
@@ -18,14 +19,23 @@ static void append_url(const char *base, const struct fc_proof *proof, struct fc
 
 /* Turns an HTTP error response into an error code and a message. A fedcat node sends a JSON body
  * with "code" and "detail". */
-static enum fc_err explain_status(unsigned status, struct fc_span body, struct fc_error *error)
+static enum fc_err explain_status(unsigned status, const struct fc_fetch_head *head,
+                                  struct fc_span body, struct fc_error *error)
 {
     struct fc_json_value *problem = nullptr;
     const bool is_json = fc_json_parse(body, &problem, nullptr) == FC_OK;
     const char *code = is_json ? fc_json_get_text(problem, "code") : nullptr;
     const char *detail = is_json ? fc_json_get_text(problem, "detail") : nullptr;
     enum fc_err err = FC_E_DENIED;
-    if (!code || !detail || !fc_text_valid(fc_span_str(detail), 1, FC_TEXT_BYTES_MAX)) {
+    const bool is_from_node =
+        code && detail && fc_text_valid(fc_span_str(detail), 1, FC_TEXT_BYTES_MAX);
+    if (fc_fetch_says_later(status, head))
+        err = FC_E_AGAIN;
+    if (!is_from_node && (err == FC_E_AGAIN || fc_fetch_status_is_temporary(status))) {
+        char text[100];
+        fc_fetch_explain_later(status, head, text, sizeof text);
+        err = fc_error_set(error, FC_E_AGAIN, "It %s.", text);
+    } else if (!is_from_node) {
         (void)fc_error_set(error, err,
                            "It returned HTTP %u, and does not seem to be a fedcat node.", status);
     } else if (status == 404) {
@@ -42,10 +52,10 @@ static enum fc_err explain_status(unsigned status, struct fc_span body, struct f
     return err;
 }
 
-static enum fc_err download(struct fc_receipt_source *source, const struct fc_proof *proof,
-                            uint64_t timeout_ms, struct fc_buf *out)
+static enum fc_err download(const struct fc_receipt_query *query, struct fc_receipt_source *source,
+                            const struct fc_proof *proof, struct fc_buf *out)
 {
-    const struct fc_fetch_setup setup = {.timeout_ms = timeout_ms,
+    const struct fc_fetch_setup setup = {.timeout_ms = query->timeout_ms,
                                          .bytes_max = FC_RECEIPT_BYTES_MAX,
                                          .accept = FC_RECEIPT_MEDIA_TYPE,
                                          .public_only = source->public_only,
@@ -58,13 +68,19 @@ static enum fc_err download(struct fc_receipt_source *source, const struct fc_pr
     const struct fc_fetch_request request = {.url = (const char *)url.data,
                                              .authorization = source->authorization};
     enum fc_err err = url.failed ? FC_E_NOMEM : fc_fetch_create(&setup, &fetch);
-    if (err == FC_OK)
+    for (struct fc_fetch_retry retry = {}; err == FC_OK;) {
+        fc_buf_clear(out);
         err = fc_fetch_ask(fetch, &request, out, &head, &status, &source->error);
+        const uint64_t delay_ms = fc_fetch_retry_delay_ms(&retry, err, status, &head);
+        if (delay_ms == 0 || !query->may_wait)
+            break;
+        (void)poll(nullptr, 0, (int)delay_ms);
+    }
     fc_fetch_destroy(fetch);
     fc_buf_finish(&url);
 
     if (err == FC_OK && status != 200)
-        return explain_status(status, fc_buf_span(out), &source->error);
+        return explain_status(status, &head, fc_buf_span(out), &source->error);
     if (err == FC_OK)
         return FC_OK;
     /* The cause would tell a stranger which names exist in this node's network. */
@@ -105,7 +121,7 @@ enum fc_err fc_receipts_collect(struct fc_receipt_query *query, struct fc_buf *o
     for (uint32_t i = 0; err == FC_OK && i < query->source_count; i++) {
         struct fc_receipt_source *source = &query->sources[i];
         fc_error_clear(&source->error);
-        source->err = download(source, &proof, query->timeout_ms, &responses[i]);
+        source->err = download(query, source, &proof, &responses[i]);
         if (source->err != FC_OK)
             continue;
         receipts[query->receipt_count] = fc_buf_span(&responses[i]);

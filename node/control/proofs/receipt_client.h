@@ -13,7 +13,7 @@ struct fc_receipt_source {
     bool public_only;          /* a stranger chose the URL, so it must be on the Internet */
 
     /* Set by fc_receipts_collect. FC_E_STALE means that the node holds another head, which may be
-     * temporary; FC_E_PERMISSION means that it requires a token. */
+     * temporary; FC_E_PERMISSION means that it requires a token, and FC_E_AGAIN that it is busy. */
     enum fc_err err;
     struct fc_error error; /* why there is no receipt */
 };
@@ -22,6 +22,7 @@ struct fc_receipt_query {
     struct fc_span proof; /* the encoded proof that an entry is in the catalogue */
     struct fc_hash federation;
     uint64_t timeout_ms; /* for each source */
+    bool may_wait;       /* for a source that says "later" (node/os/fetch_retry.h) */
     struct fc_receipt_source sources[FC_RECEIPTS_MAX];
     uint32_t source_count;
     uint32_t receipt_count; /* output: the number of receipts obtained */

@@ -15,6 +15,7 @@ struct fc_call {
     struct fc_unpack in; /* the arguments, past their array header */
     struct fc_buf body;
     char text[640]; /* what to say beside the code */
+    bool is_store_sound; /* the error is not the store's, whatever its code */
 };
 
 /* A pointer to the call's fc_group_context, valid until the end of the block. */
@@ -36,6 +37,8 @@ bool fc_service_is_offline(const struct fc_service *service);
 enum fc_err fc_call_ready(struct fc_call *call);
 void fc_call_say(struct fc_call *call, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
+/* Takes back all that a verb has written, and returns `err` unless that fails. */
+enum fc_err fc_call_undo(struct fc_call *call, enum fc_err err);
 
 /* A page of an answer: items until it is full. */
 struct fc_page {

@@ -90,6 +90,18 @@ static bool ends_transaction(enum fc_err err)
            err == FC_E_MAP_FULL;
 }
 
+enum fc_err fc_call_undo(struct fc_call *call, enum fc_err err)
+{
+    if (ends_transaction(err) && !call->is_store_sound)
+        return err; /* the caller aborts */
+    fc_replica_abort(call->replica);
+    const enum fc_err begun = fc_replica_begin(call->replica);
+    if (begun == FC_OK)
+        return err;
+    call->is_store_sound = false;
+    return ends_transaction(begun) ? begun : FC_E_IO;
+}
+
 /* A verb that writes needs the replica's write transaction open; the caller commits before the
  * response leaves. Returned is FC_OK, or the store error after which it can only be aborted. */
 static enum fc_err handle(struct fc_service *service, struct fc_span request, uint64_t now_ms,
@@ -116,7 +128,7 @@ static enum fc_err handle(struct fc_service *service, struct fc_span request, ui
     if (fc_buf_check(response) != FC_OK) {
         return FC_E_NOMEM;
     }
-    return verbs[verb].writes && ends_transaction(err) ? err : FC_OK;
+    return verbs[verb].writes && ends_transaction(err) && !call.is_store_sound ? err : FC_OK;
 }
 
 enum fc_err fc_service_begin(struct fc_replica *replica, uint64_t room_bytes)
@@ -153,7 +165,7 @@ static bool may_take_effect(struct fc_service *service, enum fc_verb verb)
         return service->signed_change.version > 0 ||
                fc_author_is_ahead(service->home, service->replica);
     }
-    return verb == FC_VERB_SUBMIT_DELTA || verb == FC_VERB_SUBMIT_RECORD;
+    return verb == FC_VERB_SUBMIT_DELTA || verb == FC_VERB_SUBMIT_PART || verb == FC_VERB_SUBMIT_RECORD;
 }
 
 void fc_service_conclude(struct fc_service *service, enum fc_verb verb, enum fc_err err,

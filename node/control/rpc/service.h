@@ -59,7 +59,10 @@ enum {
     X(BOOTSTRAP, bootstrap, 15, false)          /* [] -> [federation, [[node key,                  \
                                                    [endpoint...]]...], [record...]] */             \
     X(SUBMIT_RECORD, submit_record, 16, true)   /* [record] -> [hash, type] */                     \
-    X(SUBMIT_DELTA, submit_delta, 17, true)     /* [delta, [CONTENT...]] -> [version] */           \
+    X(SUBMIT_DELTA, submit_delta, 17, true)     /* [delta, [CONTENT...]] -> [version, whether it   \
+                                                   waits for a later one] */                       \
+    X(SUBMIT_PART, submit_part, 107, true)      /* [participant, upload id, part] -> [the feed's   \
+                                                   version, bytes received of the part's] */       \
     X(AUTHOR, author, 18, true)                 /* as fc_write_pack -> [version, ops] */           \
     X(PREPARE, prepare, 19, true)               /* the same -> [head body, ops, [CONTENT...],      \
                                                    how many ops the node added] */                 \
@@ -214,6 +217,7 @@ struct fc_service {
     bool expects_peers;         /* it knows of other nodes that run, or have run */
     bool is_catching_up;        /* a command has started it, and will stop it again */
     bool changed;               /* set by a handler that took something in */
+    bool has_spent_uploads;     /* set by a handler that applied one, until they are swept */
     /* What the request at hand has signed, or zero: a second attempt must only store it. */
     struct fc_signed_change signed_change;
     void (*progress)(void *ctx, uint64_t done, uint64_t total); /* of a verify; or NULL */

@@ -1,154 +1,19 @@
-/* Taking in records, deltas and documents. */
-#include <stdarg.h>
+/* Taking in records and documents. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "node/control/restricted/write_decision.h"
 #include "node/control/rpc/call.h"
-#include "node/control/rpc/future_heads.h"
 #include "node/control/rpc/signing.h"
+#include "node/control/rpc/publisher_warnings.h"
 #include "node/control/rpc/write_request.h"
 #include "node/state/erasure/local_takedowns.h"
 #include "node/state/home/author.h"
-#include "node/state/home/certificate_expiry.h"
 #include "node/state/home/submissions.h"
 #include "node/state/pending/outbox.h"
 #include "store/core/record/restricted.h"
 #include "store/core/replica/replica.h"
-#include "store/util/date.h"
-
-__attribute__((format(printf, 2, 3))) static void say_also(struct fc_call *call, const char *format,
-                                                           ...)
-{
-    size_t used = strlen(call->text);
-    va_list arguments;
-    if (used > 0 && used + 2 < sizeof call->text)
-        used += (size_t)snprintf(call->text + used, sizeof call->text - used, "; ");
-    va_start(arguments, format);
-    vsnprintf(call->text + used, sizeof call->text - used, format, arguments);
-    va_end(arguments);
-}
-
-/* What a publisher should hear although it went well. In ASCII: it may become a header of HTTP. */
-static void say_standing(struct fc_call *call, const struct fc_hash *participant)
-{
-    char text[FC_DATE_TEXT_BYTES + FC_EXPIRY_TEXT_BYTES];
-    struct fc_participant owner;
-    struct fc_feed feed;
-    const uint64_t others_ms = fc_signing_others_time_ms(call->service, call->now_ms);
-    uint64_t held_ms = fc_replica_feed_kept(call->replica, participant, &feed) == FC_OK
-                           ? fc_held_back_until(feed.time_ms, others_ms)
-                           : 0;
-    if (held_ms > 0) {
-        say_also(call,
-                 "other nodes hold this feed back until %s: a version was signed while the clock "
-                 "was ahead",
-                 fc_date_text(held_ms, text));
-    }
-    char warning[FC_SIGNING_TEXT_BYTES];
-    if (fc_signing_warning(call->service, warning)[0])
-        say_also(call, "%s", warning);
-    if (fc_ledger_participant(fc_replica_ledger(call->replica), participant, &owner) == FC_OK &&
-        fc_expiry_soon(owner.certificate->certificate.not_after_ms, call->now_ms)) {
-        say_also(call, "the participant's certificate %s: ask the governors to renew it",
-                 fc_expiry_text(owner.certificate->certificate.not_after_ms, call->now_ms, text));
-    }
-}
-
-/* A provider's first delta after a recovery stands on the entries it was prepared on. */
-static enum fc_err submit_opening(struct fc_call *call, const struct fc_delta *delta,
-                                  const struct fc_content *contents, uint32_t count, uint32_t *bad)
-{
-    enum fc_err err =
-        fc_replica_apply_opening(call->replica, delta, contents, count, call->now_ms, bad);
-    if (err == FC_E_ROOT) {
-        fc_call_say(
-            call, "the delta was prepared from different entries than this node has: submit it to "
-                  "the node that prepared it");
-    }
-    return err;
-}
-
-/* Applies a delta, and spares the next one the search for restricted offers if it adds none. */
-static enum fc_err apply(struct fc_call *call, const struct fc_delta *delta,
-                         const struct fc_content *contents, uint32_t count, uint32_t *bad)
-{
-    struct fc_group_checks *checks = call->service->group_checks;
-    struct fc_group_check check =
-        fc_group_check_unrestricted(call->replica, &delta->head.participant);
-    bool holds = fc_group_checks_has(checks, &check);
-    struct fc_ops ops = delta->list;
-    for (struct fc_op op; holds && fc_ops_next(&ops, &op);)
-        holds = !fc_restricted_is(op.key);
-    enum fc_err err = fc_replica_apply(call->replica, delta, contents, count, call->now_ms, bad);
-    if (err == FC_OK && holds) {
-        check.version = delta->head.version;
-        fc_group_checks_add(checks, &check);
-    }
-    return err;
-}
-
-static enum fc_err submit_head(struct fc_call *call, const struct fc_delta *delta,
-                               const struct fc_content *contents, uint32_t count)
-{
-    struct fc_key key;
-    uint32_t bad = 0;
-    struct fc_feed feed;
-    uint64_t now_ms = call->now_ms;
-    /* What follows a head that is dated ahead was prepared here with that time. */
-    if (fc_replica_feed_kept(call->replica, &delta->head.participant, &feed) == FC_OK &&
-        feed.time_ms > now_ms) {
-        now_ms = feed.time_ms;
-    }
-    enum fc_err err = fc_replica_judge(call->replica, &delta->record, &delta->head, now_ms, &key);
-    bool gap = err == FC_E_GAP;
-    if ((err == FC_OK || gap || err == FC_E_CONTESTED) &&
-        !fc_record_signed_by(&delta->record, &key)) {
-        err = FC_E_SIGNATURE;
-    }
-    if (err == FC_E_CONTESTED && fc_replica_contest(call->replica, &delta->record) == FC_OK) {
-        call->service->changed = true;
-        fc_call_say(
-            call, "the key has signed another delta with this version: the feed is contested now");
-    }
-    if (err == FC_E_KNOWN)
-        return FC_OK; /* handed in before: the answer may have been lost */
-    if (err == FC_OK)
-        err = apply(call, delta, contents, count, &bad);
-    else if (err == FC_E_GAP)
-        err = submit_opening(call, delta, contents, count, &bad);
-    if (err == FC_OK) {
-        call->service->changed = true;
-        if (bad > 0) {
-            fc_call_say(call, "%u documents do not match their signed hashes and were skipped",
-                        bad);
-        }
-    }
-    return err;
-}
-
-enum fc_err fc_service_submit_delta(struct fc_call *call)
-{
-    struct fc_delta delta;
-    struct fc_content *contents = NULL;
-    uint32_t count = 0;
-    struct fc_span bytes = fc_unpack_bin(&call->in, FC_DELTA_BYTES_MAX);
-    enum fc_err err = fc_message_get_contents(&call->in, &contents, &count);
-    if (err == FC_OK)
-        err = fc_call_ready(call);
-    if (err == FC_OK)
-        err = fc_delta_parse(bytes, &delta);
-    if (err == FC_OK)
-        err = submit_head(call, &delta, contents, count);
-    if (err == FC_OK) {
-        say_standing(call, &delta.head.participant);
-        fc_pack_array(&call->body, 1);
-        fc_pack_uint(&call->body, delta.head.version);
-    }
-    free(contents);
-    return err;
-}
 
 enum fc_err fc_service_submit_record(struct fc_call *call)
 {
@@ -391,7 +256,7 @@ enum fc_err fc_service_author(struct fc_call *call)
     if (err == FC_OK && made.version == 0)
         err = sign_batch(call, &batch, &key, &made);
     if (err == FC_OK) {
-        say_standing(call, &batch.author.participant);
+        fc_publisher_warnings_say(call, &batch.author.participant);
         call->service->changed |= call->service->signed_change.version > 0;
         fc_pack_array(&call->body, 2);
         fc_pack_uint(&call->body, made.version);

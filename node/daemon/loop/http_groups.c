@@ -9,6 +9,7 @@
     ROW(fc_api_v1_participants)                                                                    \
     ROW(fc_api_v1_changes)                                                                         \
     ROW(fc_api_v1_write)                                                                           \
+    ROW(fc_api_v1_signed)                                                                          \
     ROW(fc_api_v1_applications)                                                                    \
     ROW(fc_api_v1_hosting)                                                                         \
     ROW(fc_offers_group)                                                                           \

@@ -103,6 +103,7 @@ struct fc_daemon {
     struct fc_privacy_watch privacy;
     struct fc_first_sync first_sync;
     struct fc_space_watch space;
+    uint64_t upload_sweep_us; /* when expired uploads are next removed */
     struct fc_indexing indexing;
     struct fc_judging *judging;
     struct fc_offer_worker *offers;

@@ -12,6 +12,7 @@
 #include "node/daemon/loop/inside.h"
 #include "node/os/clock.h"
 #include "node/state/home/cursor_tag.h"
+#include "node/state/pending/uploads.h"
 #include "store/core/replica/damage.h"
 #include "store/index/postings/observer.h"
 #include "store/kv/lmdb/lmdb.h"
@@ -28,6 +29,7 @@ enum {
     RECHECK_MS = 1000,
     SNAPSHOT_MS = 10, /* minimum time between status snapshots */
     STATUS_INTERVAL_US = 5 * 1000 * 1000,
+    UPLOAD_SWEEP_US = 60 * 1000 * 1000,
     RETRY_US = 30 * 1000 * 1000, /* pause of a task that failed */
 };
 
@@ -348,6 +350,16 @@ static enum fc_err schedule_erasure(struct fc_daemon *d, uint64_t now_us)
     return FC_OK;
 }
 
+static enum fc_err sweep_uploads(struct fc_daemon *d, uint64_t now_us)
+{
+    if (now_us < d->upload_sweep_us && !d->service.has_spent_uploads)
+        return FC_OK;
+    d->upload_sweep_us = now_us + UPLOAD_SWEEP_US;
+    d->service.has_spent_uploads = false;
+    fc_uploads_sweep(&d->cli->home, d->replica, fc_clock_wall_ms());
+    return FC_OK;
+}
+
 /* Replaces the HTTP server when its certificate or key file has changed, unless a reload or an
  * earlier replacement is still in progress. */
 static enum fc_err watch_tls_files(struct fc_daemon *d, uint64_t now_us)
@@ -411,6 +423,7 @@ static const struct task {
     {update_http_status, http_due_us},
     {watch_conditions},
     {schedule_erasure},
+    {sweep_uploads},
     {recheck_members},
     {notify_systemd},
 };

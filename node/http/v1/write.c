@@ -1,11 +1,9 @@
-/* Writing: documents by those who hold a token, signed deltas and records by whoever brings them,
- * since their signatures are what counts. */
+/* Writing documents, by those who hold a token. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
-#include "node/control/cli/bundle.h"
 #include "node/control/cli/cli.h"
 #include "node/control/render/label_text.h"
 #include "node/control/render/record_text.h"
@@ -347,98 +345,6 @@ static void put_status(struct fc_http_call *call)
     fc_buf_finish(&hold);
 }
 
-/* -- what was signed elsewhere ----------------------------------------------------------------- */
-
-static void then_delta(struct fc_http_call *call, enum fc_err code, struct fc_span text,
-                       struct fc_span body)
-{
-    char version[FC_VERSION_TEXT_BYTES];
-    struct fc_unpack in;
-    if (code != FC_OK) {
-        fc_api_refuse(call, code, text, "the delta was rejected");
-        return;
-    }
-    fc_unpack_init(&in, body);
-    fc_unpack_array(&in, 1, 1);
-    fc_version made = fc_unpack_uint(&in, UINT64_MAX);
-    struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
-    fc_json_text(json, "version", fc_version_text(made, version));
-    fc_json_span(json, "note", text);
-    fc_json_end(json);
-    fc_http_reply_json(call, 200, json);
-}
-
-static void audit_delta(struct fc_http_call *call, struct fc_span bytes)
-{
-    struct fc_delta delta;
-    if (fc_delta_parse(bytes, &delta) == FC_OK) {
-        fc_http_audit_hash(call, &delta.head.participant, &delta.record.hash);
-    }
-}
-
-static void post_delta(struct fc_http_call *call)
-{
-    struct fc_bundle bundle = {0};
-    struct fc_buf arguments = {0};
-    enum fc_err err = fc_bundle_parse(fc_http_body(call), &bundle);
-    if (err == FC_OK && !bundle.is_signed) {
-        fc_http_fail(call, 400, "UNSIGNED",
-                     "The delta is prepared but not signed. Sign it with fedcat sign.");
-    } else if (err == FC_OK) {
-        audit_delta(call, bundle.delta);
-        fc_pack_array(&arguments, 2);
-        fc_pack_bin(&arguments, bundle.delta);
-        fc_message_put_contents(&arguments, bundle.contents, bundle.content_count);
-        fc_http_ask(call, FC_VERB_SUBMIT_DELTA, fc_buf_span(&arguments), then_delta);
-    } else {
-        fc_http_fail(call, 400, fc_err_name(err),
-                     "The body is not a signed delta written by fedcat sign.");
-    }
-    fc_buf_finish(&arguments);
-    fc_bundle_finish(&bundle);
-}
-
-static void then_record(struct fc_http_call *call, enum fc_err code, struct fc_span text,
-                        struct fc_span body)
-{
-    struct fc_unpack in;
-    char path[96] = "/v1/records/";
-    if (code != FC_OK) {
-        fc_api_refuse(call, code, text, "the record was rejected");
-        return;
-    }
-    fc_unpack_init(&in, body);
-    fc_unpack_array(&in, 2, 2);
-    struct fc_hash hash = fc_message_get_hash(&in);
-    enum fc_record_type type = (enum fc_record_type)fc_unpack_uint(&in, UINT16_MAX);
-    fc_hex(hash.b, 32, path + strlen(path));
-    struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
-    fc_json_hash(json, "record", &hash);
-    fc_json_text(json, "type", fc_record_type_name(type));
-    fc_api_href_json(json, call, path);
-    fc_json_end(json);
-    fc_http_set(call, "Location", path);
-    fc_http_reply_json(call, 200, json);
-}
-
-static void post_record(struct fc_http_call *call)
-{
-    struct fc_buf arguments = {0};
-    struct fc_record record;
-    if (fc_record_parse(fc_http_body(call), &record) != FC_OK) {
-        fc_http_fail(call, 400, "FORMAT",
-                     "The body is not a record written by fedcat's governance commands.");
-        return;
-    }
-    fc_http_audit_hash(call, NULL, &record.hash);
-    fc_pack_array(&arguments, 1);
-    fc_pack_bin(&arguments, fc_http_body(call));
-    fc_http_ask(call, FC_VERB_SUBMIT_RECORD, fc_buf_span(&arguments), then_record);
-    fc_buf_finish(&arguments);
-}
-
 static const char *const put_parameters[] = {"strict", "for",        "public", "review",
                                              "force",  "with_sizes", NULL};
 static const char *const delete_parameters[] = {"review", "force", "with_sizes", NULL};
@@ -454,7 +360,5 @@ static const struct fc_http_route routes[] = {
      FC_HTTP_PUBLISHER, delete_parameters},
     {FC_HTTP_PUT, "/v1/participants/{participant}/entries/{key}/status", put_status, 1024,
      FC_HTTP_PUBLISHER},
-    {FC_HTTP_POST, "/v1/deltas", post_delta, FC_REQUEST_BYTES_MAX - 4096, FC_HTTP_SIGNED_BODY},
-    {FC_HTTP_POST, "/v1/records", post_record, FC_CARRY_BYTES_MAX, FC_HTTP_SIGNED_BODY},
 };
 const struct fc_http_group fc_api_v1_write = {"write", routes, sizeof routes / sizeof routes[0]};

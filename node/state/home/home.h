@@ -10,6 +10,7 @@
  *     takedowns/       a copy of the local takedowns (node/state/erasure/local_takedowns.h)
  *     tokens/          NAME.token: who may write over HTTP
  *     applications/    requests for admission that came over HTTP
+ *     uploads/         versions that members have begun to send (node/state/pending/uploads.h)
  *     application.fcr  what its operator applied with
  *     to-sign.fcr      what governors have signed here, and others have yet to
  *     founding.fcr     the charter and certificate that a federation was founded with here

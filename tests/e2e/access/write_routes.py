@@ -112,7 +112,8 @@ ROUTES = {
 SOURCES = "/v1/account/participants/{participant}/sources"
 # These take an audience or must refuse one, but change no entry in the caller's name.
 INDIRECT = {f"POST {SOURCES}", f"DELETE {SOURCES}/{{name}}", f"POST {SOURCES}/{{name}}/run",
-            f"{SHEET}/preview", "POST /v1/deltas", "POST /v1/records"}
+            f"{SHEET}/preview", "POST /v1/deltas", "POST /v1/records",
+            "POST /v1/uploads/{participant}/{upload}"}
 REVIEW = "POST /v1/account/review/participants/{participant}"
 # Governors' decisions. Whoever may write to the feed cannot make them.
 DECISIONS = {f"{REVIEW}/{it}" for it in ("freeze", "unfreeze", "remove", "identity",

@@ -4,58 +4,12 @@
  * This home has no peers, so it may have signed a second version under a number that it had used
  * before. A hub that receives both contests the feed for good. All hubs are therefore checked
  * before anything is sent to any of them. */
-#include <stdlib.h>
-
 #include "node/cmd/catalogue/hubs/internal.h"
-#include "node/control/cli/bundle.h"
 #include "node/control/render/record_text.h"
+#include "node/control/uploads/version_stream.h"
 #include "node/state/home/feed_skip.h"
 #include "node/state/home/submissions.h"
 #include "store/core/proof/proof.h"
-
-/* -- this home's history ----------------------------------------------------------------------- */
-
-/* The versions that this home still has. Both arrays have the newest first. */
-struct history {
-    struct fc_buf deltas[FC_HEADS_KEPT]; /* empty where the home lacks the operations */
-    struct kept_head {
-        fc_version version;
-        struct fc_hash hash, previous;
-    } heads[FC_HEADS_KEPT];
-    uint32_t count;
-};
-
-static enum fc_err add_to_history(void *ctx, struct fc_span head_record, struct fc_span ops)
-{
-    struct history *history = ctx;
-    struct fc_record record;
-    struct fc_head head;
-    if (history->count == FC_HEADS_KEPT)
-        return FC_E_AGAIN; /* stops the iteration; read_history treats it as success */
-    if (fc_record_parse(head_record, &record) != FC_OK || fc_head_parse(&record, &head) != FC_OK)
-        return FC_E_CORRUPT;
-    const uint32_t at = history->count++;
-    history->heads[at] = (struct kept_head){head.version, record.hash, head.previous};
-    if (!ops.data)
-        return FC_OK;
-    return fc_delta_write(head_record, ops, &history->deltas[at]);
-}
-
-static void finish_history(struct history *history)
-{
-    for (uint32_t i = 0; i < history->count; i++)
-        fc_buf_finish(&history->deltas[i]);
-}
-
-static enum fc_exit read_history(struct fc_submission *submission, struct history *history)
-{
-    *history = (struct history){};
-    const enum fc_err err = fc_replica_history(submission->replica, &submission->participant, 0,
-                                               add_to_history, history);
-    if (err == FC_OK || err == FC_E_AGAIN || err == FC_E_MISSING)
-        return FC_EXIT_OK;
-    return fc_cli_fail(submission->cli, err, "cannot read the feed's history");
-}
 
 /* -- checking a hub's head --------------------------------------------------------------------- */
 
@@ -66,26 +20,26 @@ enum head_position {
     UNKNOWN_HERE,   /* this home should know it and does not: a rollback, or a false claim */
 };
 
-static enum head_position locate_head(const struct history *history,
+static enum head_position locate_head(const struct fc_kept_versions *history,
                                       const struct fc_member_feed *feed)
 {
     if (history->count == 0)
         return feed->version == 0 ? IN_HISTORY : UNKNOWN_HERE;
     for (uint32_t i = 0; i < history->count; i++)
-        if (fc_hash_eq(&history->heads[i].hash, &feed->head))
+        if (fc_hash_eq(&history->list[i].hash, &feed->head))
             return IN_HISTORY;
 
     /* `fedcat repair` gives up versions by skipping their numbers (feed_skip.h). If the hub has one
      * of those, its peers will replace it. */
     for (uint32_t i = 0; i + 1 < history->count; i++) {
-        const fc_version later = history->heads[i].version, earlier = history->heads[i + 1].version;
+        const fc_version later = history->list[i].version, earlier = history->list[i + 1].version;
         if (fc_skip_is_between(earlier, later) && earlier < feed->version && feed->version < later)
             return BEFORE_HISTORY;
     }
 
     /* The oldest head names the one before it. For a feed's first head that hash is zero, which is
      * also what a hub without the feed shows. */
-    const struct kept_head *oldest = &history->heads[history->count - 1];
+    const struct fc_kept_version *oldest = &history->list[history->count - 1];
     if (fc_hash_eq(&oldest->previous, &feed->head))
         return IN_HISTORY;
     if (feed->version == 0 || feed->version + 1 < oldest->version)
@@ -133,8 +87,8 @@ static enum fc_exit report_unknown_head(struct fc_submission *submission, const 
     return submission->only_checks ? FC_EXIT_OK : FC_EXIT_REFUSED;
 }
 
-static enum fc_exit check_hub(struct fc_submission *submission, const struct history *history,
-                              struct fc_hub *hub)
+static enum fc_exit check_hub(struct fc_submission *submission,
+                              const struct fc_kept_versions *history, struct fc_hub *hub)
 {
     const enum fc_exit status =
         fc_member_fetch_feed(hub->client, &submission->participant, &hub->feed);
@@ -155,121 +109,107 @@ static enum fc_exit check_hub(struct fc_submission *submission, const struct his
 
 enum fc_exit fc_hub_versions_check(struct fc_submission *submission)
 {
-    struct history history;
-    enum fc_exit status = read_history(submission, &history);
+    struct fc_kept_versions history;
+    enum fc_exit status = fc_kept_versions_read(submission, &history);
     for (uint32_t i = 0; i < submission->hub_count && status == FC_EXIT_OK; i++)
         status = check_hub(submission, &history, &submission->hubs[i]);
-    finish_history(&history);
+    fc_kept_versions_finish(&history);
     return status;
 }
 
 /* -- sending ----------------------------------------------------------------------------------- */
 
-struct documents {
-    struct fc_content *contents;
-    struct fc_buf *frames; /* one for each content, which points into it */
-    uint32_t count;
-};
+/* Versions up to this size go in one request each. A slow line carries that within a hub's timeout,
+ * and little is lost if it breaks. */
+enum { SMALL_VERSION_BYTES = 32 * 1024 };
 
-/* Adds the put's document, unless a later version has replaced or deleted it. */
-static enum fc_err add_document(struct fc_submission *submission, const struct fc_op *put,
-                                struct documents *documents)
+/* How many of the newest versions the hub is to be sent. */
+static uint32_t count_unsent(const struct fc_kept_versions *history, struct fc_hub *hub)
 {
-    struct fc_buf hold = {};
-    struct fc_entry entry;
-    enum fc_err err = fc_replica_entry(submission->replica, &submission->participant,
-                                       &put->key_hash, &hold, &entry);
-    const bool is_current = err == FC_OK && fc_hash_eq(&entry.commitment, &put->commitment);
-    fc_buf_finish(&hold);
-    if (is_current) {
-        err = fc_replica_content_frame(submission->replica, &submission->participant,
-                                       &put->key_hash, &documents->frames[documents->count],
-                                       &documents->contents[documents->count]);
-        if (err == FC_OK)
-            documents->count++;
+    uint32_t count = 0;
+    for (; count < history->count && history->list[count].version > hub->feed.version; count++)
+        /* A version that a node once fetched from its peers may lack its operations. */
+        hub->is_far_behind = hub->is_far_behind || history->list[count].delta.len == 0;
+    return hub->is_far_behind || hub->failure != FC_EXIT_OK ? 0 : count;
+}
+
+/* Finds the size of each of the `count` newest versions as one request. This also finds a damaged
+ * document before anything is sent. */
+static enum fc_exit measure(struct fc_submission *submission,
+                            const struct fc_kept_versions *history, uint32_t count, size_t *sizes)
+{
+    struct fc_buf bundle = {};
+    enum fc_exit status = FC_EXIT_OK;
+    for (uint32_t i = 0; i < count && status == FC_EXIT_OK; i++) {
+        status = fc_kept_version_write(submission, &history->list[i], FC_AS_BUNDLE, &bundle);
+        sizes[i] = bundle.len;
     }
-    if (err == FC_E_MISSING || err == FC_E_WITHHELD)
-        return FC_OK;
-    return err;
+    fc_buf_finish(&bundle);
+    return status;
 }
 
-/* Appends what a hub is sent for one version: its signed delta and its current documents. */
-static enum fc_err write_bundle(struct fc_submission *submission, struct fc_span delta_bytes,
-                                struct fc_buf *out)
+/* Uploads the hub's unsent versions unless they are all small, or the hub takes no uploads. */
+static void upload_if_large(struct fc_submission *submission, struct fc_hub *hub,
+                            const struct fc_kept_versions *history, const size_t *sizes)
 {
-    struct fc_delta delta;
-    struct fc_op op;
-    enum fc_err err = fc_delta_parse(delta_bytes, &delta);
-    if (err != FC_OK)
-        return err;
-    /* The extra element avoids calloc(0), which may return NULL. */
-    const size_t capacity = (size_t)delta.list.count + 1;
-    struct documents documents = {calloc(capacity, sizeof *documents.contents),
-                                  calloc(capacity, sizeof *documents.frames), 0};
-    if (!documents.contents || !documents.frames)
-        err = FC_E_NOMEM;
-    while (err == FC_OK && fc_ops_next(&delta.list, &op))
-        if (op.kind == FC_OP_PUT)
-            err = add_document(submission, &op, &documents);
-
-    const struct fc_bundle bundle = {.is_signed = true,
-                                     .delta = delta_bytes,
-                                     .contents = documents.contents,
-                                     .content_count = documents.count};
-    if (err == FC_OK)
-        err = fc_bundle_write(&bundle, out);
-    for (size_t i = 0; documents.frames && i < capacity; i++)
-        fc_buf_finish(&documents.frames[i]);
-    free(documents.frames);
-    free(documents.contents);
-    return err;
-}
-
-static bool should_send(const struct fc_hub *hub, fc_version version)
-{
-    return !hub->has_failed && !hub->is_far_behind && hub->feed.version < version;
+    const uint32_t count = count_unsent(history, hub);
+    size_t largest = 0;
+    for (uint32_t i = 0; i < count; i++)
+        largest = sizes[i] > largest ? sizes[i] : largest;
+    bool is_unsupported = false;
+    if (largest > SMALL_VERSION_BYTES)
+        hub->failure = fc_hub_upload(submission, hub, history, count, &is_unsupported);
+    if (is_unsupported && largest > FC_PART_BYTES_MAX) {
+        fc_cli_warn(submission->cli,
+                    "%s cannot take a change of this size: ask its operator to upgrade fedcat, or "
+                    "to let the proxy pass /v1/uploads on. Nothing was sent to it",
+                    hub->url);
+        hub->failure = FC_EXIT_REFUSED;
+    }
 }
 
 /* All hubs get a version before any gets the next. They also pass it on among themselves, and one
  * that had heard of a later version in that way would refuse this one. */
-static enum fc_err send_version(struct fc_submission *submission, const struct kept_head *head,
-                                struct fc_span delta)
+static enum fc_exit post_version(struct fc_submission *submission,
+                                 const struct fc_kept_versions *history, uint32_t index)
 {
     struct fc_buf bundle = {};
-    enum fc_err err = FC_OK;
-    for (uint32_t i = 0; i < submission->hub_count && err == FC_OK; i++) {
+    enum fc_exit status = FC_EXIT_OK;
+    for (uint32_t i = 0; i < submission->hub_count; i++) {
         struct fc_hub *hub = &submission->hubs[i];
-        if (!should_send(hub, head->version))
+        if (count_unsent(history, hub) <= index)
             continue;
-        /* A version that a node once fetched from its peers may lack its operations. */
-        if (delta.len == 0) {
-            hub->is_far_behind = true;
-            continue;
-        }
         if (bundle.len == 0)
-            err = write_bundle(submission, delta, &bundle);
-        if (err != FC_OK)
+            status =
+                fc_kept_version_write(submission, &history->list[index], FC_AS_BUNDLE, &bundle);
+        if (status != FC_EXIT_OK)
             break;
-        hub->has_failed = fc_member_submit_delta(hub->client, fc_buf_span(&bundle)) != FC_EXIT_OK;
-        if (!hub->has_failed) {
-            hub->feed.version = head->version;
+        hub->failure = fc_member_submit_delta(hub->client, fc_buf_span(&bundle));
+        if (hub->failure == FC_EXIT_OK) {
+            hub->feed.version = history->list[index].version;
             hub->versions_sent++;
         }
     }
     fc_buf_finish(&bundle);
-    return err;
+    return status;
 }
 
 enum fc_exit fc_hub_versions_send(struct fc_submission *submission)
 {
-    struct history history;
-    enum fc_exit status = read_history(submission, &history);
-    for (uint32_t i = history.count; i-- > 0 && status == FC_EXIT_OK;) {
-        const enum fc_err err =
-            send_version(submission, &history.heads[i], fc_buf_span(&history.deltas[i]));
-        if (err != FC_OK)
-            status = fc_cli_fail(submission->cli, err, "cannot read a version to send");
+    struct fc_kept_versions history;
+    size_t sizes[FC_HEADS_KEPT] = {};
+    uint32_t most = 0;
+    enum fc_exit status = fc_kept_versions_read(submission, &history);
+    for (uint32_t i = 0; i < submission->hub_count; i++) {
+        const uint32_t count = count_unsent(&history, &submission->hubs[i]);
+        most = count > most ? count : most;
     }
-    finish_history(&history);
+    if (status == FC_EXIT_OK)
+        status = measure(submission, &history, most, sizes);
+    for (uint32_t i = 0; i < submission->hub_count && status == FC_EXIT_OK; i++)
+        upload_if_large(submission, &submission->hubs[i], &history, sizes);
+    for (uint32_t i = most; i-- > 0 && status == FC_EXIT_OK;)
+        status = post_version(submission, &history, i);
+    fc_kept_versions_finish(&history);
     return status;
 }

@@ -112,12 +112,16 @@ static enum fc_exit confirm_and_print(struct fc_submission *submission)
 
     for (uint32_t i = 0; i < submission->hub_count; i++) {
         struct fc_hub *hub = &submission->hubs[i];
+        /* A hub may have refused a version because a peer had brought a later one. */
         const enum fc_exit fetch_status =
-            fc_member_fetch_feed(hub->client, &submission->participant, &hub->feed);
+            hub->failure == FC_EXIT_OK || hub->failure == FC_EXIT_REFUSED
+                ? fc_member_fetch_feed(hub->client, &submission->participant, &hub->feed)
+                : hub->failure;
         if (fetch_status != FC_EXIT_OK) {
             status = fetch_status;
         } else if (!is_current(hub, &feed)) {
-            warn_not_current(cli, hub, feed.version);
+            if (hub->failure == FC_EXIT_OK || hub->feed.is_contested)
+                warn_not_current(cli, hub, feed.version);
             status = FC_EXIT_REFUSED;
         } else if (!cli->json && !cli->quiet) {
             printf("%s has version %s with %llu %s (%u sent)\n", hub->url,

@@ -491,6 +491,20 @@ static const char *accepting_url(const struct fc_join_request *join)
     return nullptr;
 }
 
+/* Without a running node, a home does not learn that the governors have signed. */
+static void ask_if_admitted(struct fc_move *move, const struct fc_join_request *join,
+                            struct fc_mover *mover)
+{
+    for (size_t i = 0; i < join->count && !mover->is_admitted_elsewhere; i++) {
+        const struct fc_join_address *address = &join->addresses[i];
+        mover->is_admitted_elsewhere = address->kind == FC_JOIN_URL &&
+                                       address->status == FC_EXIT_OK &&
+                                       fc_member_shows_participant(address->member, &mover->id);
+        if (mover->is_admitted_elsewhere)
+            (void)snprintf(move->hub_url, sizeof move->hub_url, "%s", address->text);
+    }
+}
+
 /* A refusal is no failure, because the file serves as well. A node limits how many pairs one
  * address may send. */
 static void submit_open_pairs(struct applying *applying, struct fc_join_request *join)
@@ -500,9 +514,12 @@ static void submit_open_pairs(struct applying *applying, struct fc_join_request 
     applying->move->is_first_node =
         join->boot.node_count + join->boot.seed_count == 0 && !accepting_url(join);
     for (size_t i = 0; i < applying->move->mover_count; i++) {
-        const struct fc_mover *mover = &applying->move->movers[i];
+        struct fc_mover *mover = &applying->move->movers[i];
         struct pair pair;
         if (mover->state != FC_MOVER_APPLIED || !find_pair(&applying->saved, &mover->id, &pair))
+            continue;
+        ask_if_admitted(applying->move, join, mover);
+        if (mover->is_admitted_elsewhere)
             continue;
         open_count++;
         /* In the file, the continuation directly follows the certificate. */

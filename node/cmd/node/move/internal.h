@@ -69,6 +69,7 @@ struct fc_mover {
     char key_name[FC_HOME_NAME_BYTES_MAX + 1]; /* of its new feed key; or empty */
     enum fc_mover_state state;
     const char *problem;
+    bool is_admitted_elsewhere; /* it has applied, and its certificate has not reached this home */
     struct fc_move_counts counts;
 };
 
@@ -81,6 +82,7 @@ struct fc_move {
     struct fc_mover *movers;
     size_t mover_count;
     bool is_first_node; /* the address is only a charter, as when the federation is founded */
+    char hub_url[FC_TEXT_BYTES_MAX + 1]; /* a node that has a mover's certificate; or empty */
     bool has_previewed_lists;
     bool leaves_entries;  /* something that could be published waits or stays behind */
     struct fc_json *left; /* with --json, the open array of what waits or stays behind */

@@ -19,6 +19,7 @@ static const char *const state_names[] = {[FC_MOVER_APPLIED] = "applied",
                                           [FC_MOVER_BLOCKED] = "blocked",
                                           [FC_MOVER_ADMITTED] = "admitted",
                                           [FC_MOVER_MOVED] = "moved"};
+static const char admitted_elsewhere[] = "is admitted, but this home lacks its certificate";
 
 /* Prints a line about something that is not copied, or adds it to the array "left" of --json.
  * `participant` is NULL if it belongs to no participant. */
@@ -79,7 +80,8 @@ void fc_move_print_heading(const struct fc_move *move, const struct fc_mover *mo
         [FC_MOVER_MOVED] = "has moved already, and is never copied again"};
     if (move->cli->json)
         return;
-    printf("%s (%.12s) %s", mover->name, fc_hex_of(&mover->id), state_texts[mover->state]);
+    printf("%s (%.12s) %s", mover->name, fc_hex_of(&mover->id),
+           mover->is_admitted_elsewhere ? admitted_elsewhere : state_texts[mover->state]);
     if (mover->state == FC_MOVER_BLOCKED)
         printf("%s", mover->problem);
     putchar('\n');
@@ -206,6 +208,8 @@ static void put_mover(struct fc_json *json, const struct fc_mover *mover)
     fc_json_text(json, "state", state_names[mover->state]);
     if (mover->state == FC_MOVER_BLOCKED)
         fc_json_text(json, "problem", mover->problem);
+    if (mover->is_admitted_elsewhere)
+        fc_json_text(json, "problem", admitted_elsewhere);
     fc_json_uint(json, "entries", mover->counts.entries);
     fc_json_uint(json, "restricted_offers", mover->counts.restricted_offers);
     fc_json_uint(json, "groups", mover->counts.groups);
@@ -272,6 +276,13 @@ enum fc_exit fc_move_report(struct fc_move *move, struct fc_client *client)
 
     if (cli->json) {
         status = print_json(move);
+    } else if (move->hub_url[0] && !fc_client_running(client)) {
+        printf("\nTo fetch the certificate, start the node, or else run:\n"
+               "  fedcat submit --to %s --home %s\n"
+               "Then run this command again to copy.\n",
+               move->hub_url, cli->home.path);
+    } else if (move->hub_url[0]) {
+        puts("The node is fetching the certificate. Run this command again to copy.");
     } else if (count_in_state(move, FC_MOVER_APPLIED) > 0) {
         if (!fc_client_running(client) && !move->is_first_node)
             fc_next_start(cli, false);

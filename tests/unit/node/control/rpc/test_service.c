@@ -225,6 +225,31 @@ static enum fc_err submit(struct fc_test_home *home, const struct prepared *prep
     return err;
 }
 
+static void a_delta_without_its_document_takes_nothing_away(void **state)
+{
+    struct fc_test_home *home = *state;
+    struct prepared change;
+    struct fc_span bytes;
+    assert_int_equal(fc_test_home_author(home, FC_VERB_AUTHOR, "urn:a", "{}", NULL), FC_OK);
+    prepare(home, "urn:a", "[]", &change);
+    change.count = 0;
+    assert_int_equal(submit(home, &change, &home->party.feed.secret), FC_OK); /* it is held */
+    assert_int_equal(content(home, "urn:a", &bytes), FC_OK);
+    assert_memory_equal(bytes.data, "{}", 2);
+
+    change.count = 1;
+    change.contents[0].salt[0] ^= 1;
+    assert_int_equal(submit(home, &change, &home->party.feed.secret), FC_E_SIGNATURE);
+    assert_int_equal(content(home, "urn:a", &bytes), FC_OK);
+    assert_memory_equal(bytes.data, "{}", 2);
+
+    change.contents[0].salt[0] ^= 1;
+    assert_int_equal(submit(home, &change, &home->party.feed.secret), FC_OK);
+    assert_int_equal(content(home, "urn:a", &bytes), FC_OK);
+    assert_memory_equal(bytes.data, "[]", 2);
+    prepared_finish(&change);
+}
+
 static void a_delta_may_be_signed_elsewhere(void **state)
 {
     struct fc_test_home *home = *state;
@@ -657,6 +682,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(publishing_again_changes_nothing, setup, teardown),
         cmocka_unit_test_setup_teardown(long_lists_come_in_pages, setup, teardown),
         cmocka_unit_test_setup_teardown(a_delta_may_be_signed_elsewhere, setup, teardown),
+        cmocka_unit_test_setup_teardown(a_delta_without_its_document_takes_nothing_away, setup, teardown),
         cmocka_unit_test_setup_teardown(what_is_dated_ahead_is_told, setup, teardown),
         cmocka_unit_test_setup_teardown(an_entry_is_as_it_was_seen_or_nothing_is_done, setup,
                                         teardown),

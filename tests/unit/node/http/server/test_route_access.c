@@ -116,6 +116,7 @@ static const struct expectation {
     {"POST /v1/records", ANYONE},
     {"POST /v1/search", ANYONE},
     {"POST /v1/session", ANYONE},
+    {"POST /v1/uploads/{participant}/{upload}", ANYONE},
     {"POST /v1/validate", ANYONE},
     {"POST /xfsc/assets/validate", ANYONE},
     {"POST /xfsc/query", ANYONE},
@@ -207,6 +208,7 @@ static const struct expectation {
     {"GET /v1/sources/{name}", ANYONE},
     {"GET /v1/sources/{name}/violations", ANYONE},
     {"GET /v1/status", ANYONE},
+    {"GET /v1/uploads/{participant}/{upload}", ANYONE},
     {"GET /v2/credentials-events", ANYONE},
     {"GET /v2/credentials-events/{id}", ANYONE},
     {"GET /xfsc/actuator/health", ANYONE},
@@ -410,7 +412,8 @@ static bool stays_open(const struct fc_http_route *route)
     for (size_t i = 0; i < sizeof open / sizeof open[0]; i++)
         if (strcmp(route->pattern, open[i]) == 0)
             return true;
-    return strncmp(route->pattern, "/assets/", 8) == 0;
+    return strncmp(route->pattern, "/assets/", 8) == 0 ||
+           (route->method == FC_HTTP_POST && strncmp(route->pattern, "/v1/uploads/", 12) == 0);
 }
 
 static int ask_as(enum role role, const char *request, const char *more)
