@@ -248,14 +248,15 @@ static enum fc_err update_document(struct fc_offer_run *run, struct fc_offer_job
         return err;
     fc_offer_job_watch(
         job, fc_offer_name_in_feed(&stored.participant, fc_get_be32(stored.entry.key_hash.b)));
-    err = fc_unresolved_links_watch(run, job, &stored, &is_done);
+    err = fc_supplement_get(layer->txn, stored.generation, &stored.entry.key_hash, &supplement);
+    if (err == FC_OK)
+        err = fc_unresolved_links_watch(run, job, &stored, supplement, &is_done);
     if (err == FC_OK && !is_done)
         err = fc_layer_read(layer, job->doc, SIZE_MAX, arena, &stored);
     if (err == FC_OK && !is_done)
         err = assemble_and_attest(run, job, &stored, arena);
-    if (err == FC_OK)
-        err = fc_supplement_get(layer->txn, stored.generation, &stored.entry.key_hash, &supplement);
-    job->reassembled = err == FC_OK && !fc_span_eq(supplement, fc_buf_span(&job->supplement));
+    job->reassembled =
+        err == FC_OK && !is_done && !fc_span_eq(supplement, fc_buf_span(&job->supplement));
     if (!deduplicate_watched(&job->watched) && err == FC_OK)
         err = fc_attest_as_unknown(job, arena);
     return err;
@@ -391,7 +392,7 @@ static enum fc_err compute_batch(struct fc_offer_batch *batch, struct fc_offer_r
     batch->facts_changed = survey->facts_changed;
     survey->stored = (struct fc_offer_sets){};
     survey->facts = (struct fc_buf){};
-    batch->settled = fc_docs_count(batch->after.of[FC_OFFERS_DUE]) == 0;
+    batch->settled = fc_docs_up(batch->after.of[FC_OFFERS_DUE], 0, &batch->oldest_due, 1) == 0;
     batch->changed_nothing =
         !changes_anything(batch) && fc_docs_count(batch->after.of[FC_OFFERS_URGENT]) == 0;
     /* Any batch that ran a job is followed by one more, which checks whether work remains. */

@@ -19,6 +19,7 @@
 struct fc_offer_batch {
     bool more;             /* another batch is due */
     bool settled;          /* no job remains due, as far as this batch's snapshot shows */
+    uint32_t oldest_due;   /* the lowest document whose job remains due, unless it is `settled` */
     bool has_dependencies; /* the catalogue has links or evidence */
     bool changed_nothing;  /* it had work, but that changed no offer and no evidence */
     /* Once no batch is due, this may hold a status list that no feed carries any more, for the node

@@ -48,6 +48,7 @@ void fc_offer_run_close(struct fc_offer_run *run)
     fc_hash_map_finish(&run->lists);
     fc_hash_map_finish(&run->services);
     fc_hash_map_finish(&run->titles);
+    fc_hash_map_finish(&run->plain_services);
     fc_arena_finish(&run->arena);
 }
 

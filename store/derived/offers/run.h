@@ -44,8 +44,9 @@ struct fc_offer_run {
     struct fc_desc_cache *description_cache; /* may be NULL */
     struct fc_watch_filters *watch_filters;  /* may be NULL */
     struct fc_arena arena;                   /* backs the caches */
-    struct fc_hash_map links, lists, services,
-        titles; /* caches of links, status lists, the services of sizes, and titles */
+    /* Caches of links, status lists, the services of sizes, and titles. `plain_services` has those
+     * services that unresolved_links.c has examined. */
+    struct fc_hash_map links, lists, services, titles, plain_services;
 };
 
 /* Opens a run on a public replica or an attached view, whose index must be ready. `checks` may be

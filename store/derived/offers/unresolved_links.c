@@ -1,6 +1,7 @@
 #include "store/derived/offers/unresolved_links.h"
 
 #include "store/derived/offers/evidence.h"
+#include "store/index/analyser/identifier_terms.h"
 #include "store/index/postings/column_pages.h"
 
 /* The state of one attempt. `needs_parsing` is set as soon as a lookup finds anything. */
@@ -8,6 +9,7 @@ struct attempt {
     struct fc_offer_run *run;
     struct fc_offer_job *job;
     const struct fc_stored_entry *offer;
+    uint32_t service_link; /* the hash as a subject of the link to the offer's service; or 0 */
     bool needs_parsing;
 };
 
@@ -62,6 +64,12 @@ static enum fc_err watch_links(struct attempt *attempt)
             attempt->needs_parsing = index == 0;
             return FC_OK;
         }
+        if (kind == FC_LINK_AS_SUBJECT && hash == attempt->service_link) {
+            /* The service has been found by its key. Another link with that hash is looked up. */
+            attempt->service_link = 0;
+            index += FC_LINK_HASHES - 1;
+            continue;
+        }
 
         fc_offer_job_watch(attempt->job, fc_offer_name_in_feed(&attempt->offer->participant, hash));
         if (kind == FC_LINK_AS_SUBJECT)
@@ -98,8 +106,79 @@ static enum fc_err watch_evidence(struct attempt *attempt)
     return err;
 }
 
+/* What a run keeps of a service, for all its sizes. */
+struct plain_service {
+    bool needs_parsing; /* it is not shown or not active, links an entry, or has evidence */
+    struct fc_hash commitment;
+    uint32_t as_subject;
+    struct fc_span watched;
+};
+
+/* A size depends on all that its service's own job does, because it inherits attestations. */
+static enum fc_err examine_service(struct fc_offer_run *run, uint32_t generation,
+                                   struct fc_span key, struct plain_service *out)
+{
+    struct fc_offer_layer *layer = run->layers;
+    const struct fc_hash key_hash = fc_key_hash(key);
+    struct fc_offer_job job = {};
+    struct fc_stored_entry service;
+    struct attempt attempt = {.run = run, .job = &job, .offer = &service};
+    uint32_t doc;
+    *out = (struct plain_service){.needs_parsing = true, .as_subject = fc_column_of_subject(key)};
+    enum fc_err err = fc_layer_find(layer, generation, &key_hash, &doc);
+    if (err == FC_OK)
+        err = fc_layer_read(layer, doc, 0, &run->arena, &service); /* 0: no content */
+    if (err != FC_OK || service.entry.state != FC_CONTENT_PRESENT ||
+        service.entry.status != FC_STATUS_ACTIVE)
+        return err == FC_E_MISSING ? FC_OK : err;
+
+    fc_offer_job_watch(&job, fc_offer_name_of_doc(doc));
+    if (fc_docs_has(layer->follow_up, doc))
+        err = watch_links(&attempt);
+    if (err == FC_OK && !attempt.needs_parsing)
+        err = watch_evidence(&attempt); /* this also watches its key */
+    out->needs_parsing = attempt.needs_parsing;
+    out->commitment = service.entry.commitment;
+    out->watched = fc_span(fc_arena_copy(&run->arena, fc_buf_span(&job.watched)), job.watched.len);
+    if (err == FC_OK && (job.watched.failed || !out->watched.data))
+        err = FC_E_NOMEM;
+    fc_offer_job_finish(&job);
+    return err;
+}
+
+/* Checks that the supplement holds just the service that the size's link finds today. */
+static enum fc_err watch_service(struct attempt *attempt, struct fc_span supplement)
+{
+    struct fc_offer_run *run = attempt->run;
+    struct fc_linked_entry link;
+    attempt->needs_parsing = !fc_supplement_next(&supplement, &link) || supplement.len > 0 ||
+                             !link.is_service || link.status != FC_SERVICE_ACTIVE ||
+                             !fc_span_eq(link.iri, link.key);
+    if (attempt->needs_parsing)
+        return FC_OK;
+    const struct fc_hash hash = fc_hash2(
+        "fedcat.service.1",
+        fc_span(attempt->offer->participant.b, sizeof attempt->offer->participant.b), link.key);
+    const struct fc_span key = fc_span(hash.b, sizeof hash.b);
+    if (!fc_hash_map_get(&run->plain_services, key)) {
+        struct plain_service examined;
+        enum fc_err err = examine_service(run, attempt->offer->generation, link.key, &examined);
+        if (err == FC_OK)
+            err = fc_hash_map_add(&run->plain_services, key, &examined, sizeof examined);
+        if (err != FC_OK)
+            return err;
+    }
+    const struct plain_service *service = fc_hash_map_get(&run->plain_services, key);
+    attempt->needs_parsing =
+        service->needs_parsing || !fc_hash_eq(&service->commitment, &link.commitment);
+    attempt->service_link = service->as_subject;
+    fc_buf_append(&attempt->job->watched, service->watched.data, service->watched.len);
+    return FC_OK;
+}
+
 enum fc_err fc_unresolved_links_watch(struct fc_offer_run *run, struct fc_offer_job *job,
-                                      const struct fc_stored_entry *located, bool *is_done)
+                                      const struct fc_stored_entry *located,
+                                      struct fc_span supplement, bool *is_done)
 {
     struct attempt attempt = {.run = run, .job = job, .offer = located};
     const size_t watched_len = job->watched.len;
@@ -108,7 +187,9 @@ enum fc_err fc_unresolved_links_watch(struct fc_offer_run *run, struct fc_offer_
     if (run->layer_count > 1)
         return FC_OK;
 
-    enum fc_err err = watch_links(&attempt);
+    enum fc_err err = supplement.len > 0 ? watch_service(&attempt, supplement) : FC_OK;
+    if (err == FC_OK)
+        err = watch_links(&attempt);
     if (err == FC_OK && !attempt.needs_parsing)
         err = watch_evidence(&attempt);
     *is_done = err == FC_OK && !attempt.needs_parsing;

@@ -618,7 +618,8 @@ enum fc_err fc_analyse(struct fc_analyser *analyser, uint32_t generation,
     enum fc_err err = plain.data ? fc_document_index_cached(&analyser->names, plain, &extras,
                                                             &document, add_text, &context)
                                  : FC_E_JSON;
-    fc_identifier_terms_add(&analyser->terms, entry, plain, err == FC_OK ? &document : NULL);
+    fc_identifier_terms_add(&analyser->terms, entry, plain, supplement,
+                            err == FC_OK ? &document : NULL);
     int guessed = -1;
     if (err == FC_OK) {
         guessed = add_unsaid(analyser);

@@ -85,12 +85,22 @@ static void add_key_hash(struct fc_buf *terms, unsigned column, struct fc_span k
     fc_terms_add_number(terms, column, fc_get_be32(hash.b));
 }
 
-/* Adds nothing unless the columns can hold all links. A link that has found an entry may have
- * brought further ones, and a size inherits from its service by other rules. */
-static void add_link_hashes(struct fc_buf *terms, const struct fc_description *about)
+/* Whether the entry is a size whose supplement holds just its service. */
+static bool only_inherits(const struct fc_description *about, struct fc_span supplement)
 {
-    if (about->links.count > FC_LINK_COLUMNS / FC_LINK_HASHES || about->assembled_from.count > 0 ||
-        about->links_cut || about->variant_of)
+    struct fc_linked_entry service;
+    return about->has_inherited && !about->links_service_twice &&
+           fc_supplement_next(&supplement, &service) && supplement.len == 0;
+}
+
+/* Adds nothing unless the columns can hold all links. A link that has found an entry may have
+ * brought further ones. A size's service is the exception, because its links are among these. */
+static void add_link_hashes(struct fc_buf *terms, const struct fc_description *about,
+                            struct fc_span supplement)
+{
+    if (about->links.count > FC_LINK_COLUMNS / FC_LINK_HASHES || about->links_cut)
+        return;
+    if ((supplement.len > 0 || about->variant_of) && !only_inherits(about, supplement))
         return;
     for (uint32_t i = 0; i < about->links.count; i++) {
         const struct fc_span iri = fc_span_str(about->links.items[i]);
@@ -105,21 +115,22 @@ static void add_link_hashes(struct fc_buf *terms, const struct fc_description *a
 /* Marks an entry that store/derived/offers must connect with the entries that it links, or with its
  * attestations. */
 static void add_follow_up(struct fc_buf *terms, const struct fc_entry *entry,
-                          const struct fc_description *about)
+                          const struct fc_description *about, struct fc_span supplement)
 {
-    const bool must_be_read = concerns_attestations(entry, about);
-    if (must_be_read || about->has_links)
+    const bool must_be_read = about && concerns_attestations(entry, about);
+    /* A supplement may be a wrong guess, which only a job removes. */
+    if (must_be_read || supplement.len > 0 || (about && about->has_links))
         fc_terms_add_item(terms, FC_TAG_FILTER, (const uint8_t[]){FC_FILTER_FOLLOW_UP}, 1);
-    if (!must_be_read)
-        add_link_hashes(terms, about);
+    if (about && !must_be_read)
+        add_link_hashes(terms, about, supplement);
 }
 
 void fc_identifier_terms_add(struct fc_buf *terms, const struct fc_entry *entry,
-                             struct fc_span content, const struct fc_document *document)
+                             struct fc_span content, struct fc_span supplement,
+                             const struct fc_document *document)
 {
     const struct fc_span key = entry->key;
-    if (document)
-        add_follow_up(terms, entry, &document->about);
+    add_follow_up(terms, entry, document ? &document->about : nullptr, supplement);
     if (document && document->about.is_supporting)
         fc_terms_add_item(terms, FC_TAG_FILTER, (const uint8_t[]){FC_FILTER_SUPPORTING}, 1);
 

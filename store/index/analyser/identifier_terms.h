@@ -24,7 +24,8 @@ struct fc_filter_item fc_issuer_item(struct fc_span issuer);
 /* Appends the entry's identifier items to `terms`. `content` has NULL data if there is none, and
  * `document` is NULL if the content cannot be parsed. */
 void fc_identifier_terms_add(struct fc_buf *terms, const struct fc_entry *entry,
-                             struct fc_span content, const struct fc_document *document);
+                             struct fc_span content, struct fc_span supplement,
+                             const struct fc_document *document);
 
 /* Hashes a title, or the IRI of a service or a provider. The result is never 0. */
 uint32_t fc_column_of_name(const char *name);

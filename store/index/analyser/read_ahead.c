@@ -7,7 +7,8 @@
 
 struct fc_read_ahead {
     struct fc_team *pool; /* the thread pool that analyses */
-    bool (*is_wanted)(struct fc_span key);
+    fc_read_ahead_prepare *prepare;
+    void *ctx;
     uint32_t generation; /* the one being read */
     struct fc_hash last; /* the last key hash read in it, or zero */
     struct fc_team_terms front;
@@ -15,12 +16,13 @@ struct fc_read_ahead {
 };
 
 struct fc_read_ahead *fc_read_ahead_create(struct fc_analyser *analyser,
-                                           bool (*is_wanted)(struct fc_span key))
+                                           fc_read_ahead_prepare *prepare, void *ctx)
 {
     struct fc_read_ahead *ahead = calloc(1, sizeof *ahead);
     if (!ahead)
         return nullptr;
-    ahead->is_wanted = is_wanted;
+    ahead->prepare = prepare;
+    ahead->ctx = ctx;
     ahead->pool = fc_team_create_deep(analyser);
     if (ahead->pool)
         return ahead;
@@ -46,19 +48,20 @@ bool fc_read_ahead_is_full(const struct fc_read_ahead *ahead)
     return fc_team_full(ahead->pool);
 }
 
-/* Hands the entry at `ahead->last` to the pool, with its compressed content. Damaged and unwanted
- * entries are skipped. */
+/* Hands the entry at `ahead->last` to the pool. Damaged and unwanted entries are skipped. */
 static enum fc_err submit_entry(struct fc_read_ahead *ahead, struct fc_txn *txn, struct fc_span row)
 {
     struct fc_team_entry job = {
         .generation = ahead->generation, .key_hash = ahead->last, .row = row};
     struct fc_entry entry;
-    if (fc_entry_parse(&ahead->last, row, &entry) != FC_OK || !ahead->is_wanted(entry.key))
+    if (fc_entry_parse(&ahead->last, row, &entry) != FC_OK)
         return FC_OK;
     job.size = (size_t)entry.size;
     enum fc_err err = fc_entry_frame(txn, ahead->generation, &entry, &job.frame);
+    if (err == FC_OK)
+        err = ahead->prepare(ahead->ctx, &entry, &job);
     if (err != FC_OK)
-        return err;
+        return err == FC_E_MISSING ? FC_OK : err;
     return fc_team_put(ahead->pool, &job);
 }
 

@@ -9,10 +9,14 @@
 
 struct fc_read_ahead;
 
-/* `analyser` belongs to the caller's thread, and must outlive the result. `is_wanted` selects
- * entries by their key. Returns NULL if out of memory. */
+/* Completes what is to be analysed of an entry. Returns FC_E_MISSING if it is not wanted. */
+typedef enum fc_err fc_read_ahead_prepare(void *ctx, const struct fc_entry *entry,
+                                          struct fc_team_entry *job);
+
+/* `analyser` belongs to the caller's thread, and must outlive the result. Returns NULL if out of
+ * memory. */
 struct fc_read_ahead *fc_read_ahead_create(struct fc_analyser *analyser,
-                                           bool (*is_wanted)(struct fc_span key));
+                                           fc_read_ahead_prepare *prepare, void *ctx);
 void fc_read_ahead_destroy(struct fc_read_ahead *ahead); /* NULL is fine */
 
 /* Entries are read in order of generation (the number of a feed's stored copy), and then of key

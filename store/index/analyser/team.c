@@ -238,6 +238,8 @@ enum fc_err fc_team_take(struct fc_team *team, struct fc_team_terms *terms)
                                     .languages = job->languages,
                                     .goes = job->entry.goes,
                                     .row = fc_span(batch->in.data + job->row, job->row_len),
+                                    .supplement = fc_span(batch->in.data + job->frame + job->frame_len,
+                                                          job->entry.supplement.len),
                                     .terms = fc_span(batch->out.data + job->terms, job->terms_len),
                                     .words = fc_span(batch->out.data + job->words, job->words_len)};
     return FC_OK;

@@ -33,7 +33,7 @@ struct fc_team_terms {
     struct fc_hash key_hash;
     uint32_t languages;
     bool goes;
-    struct fc_span row;
+    struct fc_span row, supplement;
     struct fc_span terms, words; /* as of fc_analyse_apart, or _frame; all until the next call */
 };
 /* Of the entry that was put first among those within; waits for it. FC_E_MISSING: there is none;

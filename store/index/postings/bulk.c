@@ -10,6 +10,7 @@
 #include "store/index/postings/merge_priv.h"
 #include "store/index/postings/part_rows.h"
 #include "store/index/postings/priv.h"
+#include "store/index/postings/supplements.h"
 #include "store/index/postings/tails.h"
 #include "store/index/postings/word_prefixes.h"
 
@@ -346,7 +347,7 @@ static enum fc_err keep_known(struct fc_bulk *bulk, uint32_t generation,
                               const struct fc_hash *key_hash, struct fc_span row, bool *known)
 {
     struct fc_index *index = bulk->merge.index;
-    struct fc_team_terms terms;
+    struct fc_team_terms terms = {};
     *known = false;
     enum fc_err err = FC_OK;
     if (bulk->ahead)
@@ -358,6 +359,8 @@ static enum fc_err keep_known(struct fc_bulk *bulk, uint32_t generation,
     err = keep_terms(bulk, true); /* in their order */
     if (err == FC_OK)
         err = take_number(bulk, &terms.doc);
+    if (err == FC_OK && terms.supplement.len > 0)
+        err = fc_supplement_put(index, generation, key_hash, terms.supplement);
     return err == FC_OK ? keep(bulk, &terms) : err;
 }
 
@@ -490,14 +493,15 @@ static enum fc_err recall(struct fc_bulk *bulk, uint32_t doc, const struct fc_in
 {
     struct fc_index *index = bulk->merge.index;
     struct fc_entry entry;
-    struct fc_span frame;
+    struct fc_span frame, supplement;
     fc_buf_clear(hold);
     enum fc_err err = fc_entry_get(index->txn, row->generation, &row->key_hash, hold, &entry);
     if (err == FC_OK)
         err = fc_entry_frame(index->txn, row->generation, &entry, &frame);
     if (err == FC_OK)
-        err = fc_analyse_apart(index->analyser, row->generation, &entry, frame,
-                               (struct fc_span){0});
+        err = fc_supplement_get(index->txn, row->generation, &row->key_hash, &supplement);
+    if (err == FC_OK)
+        err = fc_analyse_apart(index->analyser, row->generation, &entry, frame, supplement);
     return err == FC_OK ? hold_back(bulk, doc, fc_buf_span(&index->analyser->words),
                                     fc_buf_span(&index->analyser->terms))
                         : err;

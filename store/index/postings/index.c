@@ -76,6 +76,7 @@ struct run {
 struct fc_changes {
     struct fc_index *index;
     struct fc_bulk *bulk;
+    struct fc_service_guesser guesser;
     struct fc_buf row;
     uint32_t *gone; /* documents */
     size_t gone_count, gone_cap;
@@ -102,6 +103,7 @@ static void changes_destroy(struct fc_changes *changes)
     if (!changes)
         return;
     fc_bulk_destroy(changes->bulk);
+    fc_service_guesser_finish(&changes->guesser);
     fc_buf_finish(&changes->row);
     free(changes->gone);
     free(changes->runs);
@@ -436,25 +438,44 @@ static enum fc_err touch(struct fc_index *index, uint32_t generation, const stru
     return fc_index_docs_patch(index, &seen, &doc, 1, fc_index_seen(&row, entry->version));
 }
 
-static enum fc_err replace(struct fc_index *index, uint32_t generation, const struct fc_entry *old,
-                           const struct fc_entry *entry, struct fc_observed_content content,
-                           struct fc_span supplement)
+/* The next document's row ENTRY takes the place of the old one's. */
+static enum fc_err replace_in_bulk(struct fc_index *index, uint32_t generation,
+                                   const struct fc_entry *old, const struct fc_entry *entry,
+                                   struct fc_observed_content content,
+                                   const struct fc_span *supplement)
 {
     bool had;
-    enum fc_err err = FC_OK;
-    if (index->changes) { /* the next document's row ENTRY takes the place of this one's */
-        err = old ? take_out(index, generation, old, &had) : FC_OK;
-        const struct fc_team_entry added = {.generation = generation,
-                                            .frame = content.frame,
-                                            .plain = content.plain,
-                                            .supplement = supplement};
-        return err == FC_OK ? gather(index->changes, entry, added) : err;
-    }
-    err = old ? fc_index_remove(index, generation, old) : FC_OK;
+    struct fc_team_entry added = {.generation = generation,
+                                  .key_hash = entry->key_hash,
+                                  .frame = content.frame,
+                                  .plain = content.plain,
+                                  .size = (size_t)entry->size};
+    enum fc_err err = old ? take_out(index, generation, old, &had) : FC_OK;
+    if (supplement)
+        added.supplement = *supplement;
+    else if (err == FC_OK)
+        err = fc_supplement_guess(index, &index->changes->guesser, entry->version, &added);
+    if (err == FC_OK && added.supplement.len > 0)
+        err = fc_supplement_put(index, generation, &entry->key_hash, added.supplement);
+    return err == FC_OK ? gather(index->changes, entry, added) : err;
+}
+
+/* `supplement` is NULL if no job has found it. */
+static enum fc_err replace(struct fc_index *index, uint32_t generation, const struct fc_entry *old,
+                           const struct fc_entry *entry, struct fc_observed_content content,
+                           const struct fc_span *supplement)
+{
+    if (index->changes)
+        return replace_in_bulk(index, generation, old, entry, content, supplement);
+    enum fc_err err = old ? fc_index_remove(index, generation, old) : FC_OK;
     if (err != FC_OK)
         return err;
-    if (supplement.len > 0 || !may_postpone(index, generation))
-        return add_document(index, generation, entry, content, supplement);
+    if (supplement && supplement->len > 0) {
+        err = fc_supplement_put(index, generation, &entry->key_hash, *supplement);
+        return err == FC_OK ? add_document(index, generation, entry, content, *supplement) : err;
+    }
+    if (!may_postpone(index, generation))
+        return add_document(index, generation, entry, content, (struct fc_span){});
     const struct postponed one = {generation, entry->key_hash};
     fc_buf_append(&index->postponed, &one, sizeof one);
     return fc_buf_check(&index->postponed);
@@ -473,7 +494,7 @@ enum fc_err fc_index_put(struct fc_index *index, uint32_t generation, const stru
         return touch(index, generation, old, entry);
     if (entry->state != FC_CONTENT_PRESENT)
         content = (struct fc_observed_content){0};
-    return replace(index, generation, old, entry, content, (struct fc_span){0});
+    return replace(index, generation, old, entry, content, nullptr);
 }
 
 enum fc_err fc_index_put_assembled(struct fc_index *index, uint32_t generation,
@@ -481,9 +502,8 @@ enum fc_err fc_index_put_assembled(struct fc_index *index, uint32_t generation,
                                    struct fc_span supplement, uint32_t *doc)
 {
     *doc = index->next_doc;
-    const enum fc_err err = replace(index, generation, entry, entry,
-                                    (struct fc_observed_content){.plain = plain}, supplement);
-    return err == FC_OK ? fc_supplement_put(index, generation, &entry->key_hash, supplement) : err;
+    return replace(index, generation, entry, entry, (struct fc_observed_content){.plain = plain},
+                   &supplement);
 }
 
 /* -- many at once ------------------------------------------------------------------------------ */

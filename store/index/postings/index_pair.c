@@ -6,6 +6,14 @@
 #include "store/index/postings/observer.h"
 #include "store/index/postings/priv.h"
 
+enum fc_err fc_indexes_create(const struct fc_replica *replica, struct fc_index **out)
+{
+    const enum fc_err err = fc_index_create(out);
+    if (err == FC_OK)
+        (*out)->is_private = replica->derived;
+    return err;
+}
+
 void fc_indexes_drop_second(struct fc_replica *replica)
 {
     fc_index_destroy(replica->second);
@@ -15,7 +23,7 @@ void fc_indexes_drop_second(struct fc_replica *replica)
 enum fc_err fc_indexes_begin_next(struct fc_replica *replica)
 {
     assert(!replica->index->stale && !replica->index->filling);
-    enum fc_err err = replica->second ? FC_OK : fc_index_create(&replica->second);
+    enum fc_err err = replica->second ? FC_OK : fc_indexes_create(replica, &replica->second);
     if (err != FC_OK)
         return err;
     struct fc_index *next = replica->second;

@@ -24,4 +24,7 @@ enum fc_err fc_indexes_reset(struct fc_replica *replica, bool complete);
 /* Frees the second index, if there is one, without changing the store. */
 void fc_indexes_drop_second(struct fc_replica *replica);
 
+struct fc_index;
+enum fc_err fc_indexes_create(const struct fc_replica *replica, struct fc_index **out);
+
 #endif

@@ -20,7 +20,7 @@ static uint64_t arrival_position(const struct fc_replica *replica)
 
 static enum fc_err open_index(struct fc_replica *replica)
 {
-    return fc_index_create(&replica->index);
+    return fc_indexes_create(replica, &replica->index);
 }
 
 static void close_indexes(struct fc_replica *replica)
@@ -44,7 +44,7 @@ static enum fc_err load_indexes(struct fc_replica *replica, struct fc_txn *txn)
         return FC_OK;
     }
     if (err == FC_OK && !replica->second)
-        err = fc_index_create(&replica->second);
+        err = fc_indexes_create(replica, &replica->second);
     if (err == FC_OK)
         err = fc_index_open_second(replica->second, replica->index, txn);
     /* After a failure, `changed` makes the replica load the indexes again before it writes

@@ -14,6 +14,7 @@
 
 #include "store/index/postings/internal.h"
 #include "store/index/postings/merge_priv.h"
+#include "store/index/postings/supplements.h"
 #include "store/index/postings/word_prefixes.h"
 #include "store/util/thread_pool.h"
 
@@ -145,6 +146,8 @@ static enum fc_err next_unfinished_generation(struct fc_index *index, uint32_t *
  * lie in one chunk, the range of FC_DOCS_CHUNK numbers that a word's row covers. The two bounds are
  * stored, so that the buffers can be recomputed after a restart. */
 struct filler {
+    struct fc_index *index;
+    struct fc_service_guesser guesser;
     struct fc_bulk *bulk;        /* writes documents, and buffers their words */
     struct fc_read_ahead *ahead; /* analyses upcoming entries on other threads */
     struct fc_held_names names;
@@ -173,7 +176,16 @@ static void filler_destroy(void *data)
     fc_bulk_destroy(filler->bulk);
     fc_read_ahead_destroy(filler->ahead);
     fc_held_names_finish(&filler->names);
+    fc_service_guesser_finish(&filler->guesser);
     free(filler);
+}
+
+static enum fc_err prepare_entry(void *ctx, const struct fc_entry *entry, struct fc_team_entry *job)
+{
+    struct filler *filler = ctx;
+    if (!fc_index_takes(entry->key))
+        return FC_E_MISSING;
+    return fc_supplement_guess(filler->index, &filler->guesser, entry->version, job);
 }
 
 static enum fc_err get_or_create_filler(struct fc_index *index, struct filler **out)
@@ -185,7 +197,8 @@ static enum fc_err get_or_create_filler(struct fc_index *index, struct filler **
     struct filler *filler = calloc(1, sizeof *filler);
     if (!filler)
         return FC_E_NOMEM;
-    filler->ahead = fc_read_ahead_create(index->analyser, fc_index_takes);
+    filler->index = index;
+    filler->ahead = fc_read_ahead_create(index->analyser, prepare_entry, filler);
     enum fc_err err = filler->ahead ? fc_bulk_create(index, &filler->bulk) : FC_E_NOMEM;
     if (err != FC_OK) {
         filler_destroy(filler);

@@ -34,6 +34,7 @@ struct fc_index {
     bool other_side;               /* keys start with FC_INDEX_OTHER_SIDE */
     enum fc_index_role role;
     struct fc_analyser *analyser;
+    bool is_private; /* it belongs to a view of restricted offers */
 
     bool stale;       /* needs a rebuild; neither updated nor queried */
     bool filling;     /* being rebuilt by fc_index_fill; updated, but not queried */

@@ -28,6 +28,17 @@ enum fc_err fc_supplement_put(struct fc_index *index, uint32_t generation,
     return fc_index_row_put(index, &key, supplement);
 }
 
+/* No job would check the guess for a hidden entry. A private view marks its links as restricted. */
+enum fc_err fc_supplement_guess(struct fc_index *index, struct fc_service_guesser *guesser,
+                                fc_version version, struct fc_team_entry *entry)
+{
+    struct fc_index_generation feed;
+    const enum fc_err err = fc_index_generation_get(index->txn, entry->generation, &feed);
+    if (err != FC_OK || index->is_private || !fc_index_seen(&feed, version))
+        return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+    return fc_service_guess(guesser, index->analyser, index->txn, entry);
+}
+
 static enum fc_err check_row(struct fc_txn *txn, struct fc_span key, struct fc_span supplement)
 {
     struct fc_linked_entry entry;

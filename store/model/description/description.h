@@ -160,6 +160,7 @@ struct fc_description {
     struct fc_desc_strings assembled_from; /* the keys of the entries that added statements */
     struct fc_desc_strings unresolved;     /* the IRIs that added no statements */
     bool links_cut;                        /* a limit kept some links from being followed */
+    bool links_service_twice;              /* `variant_of` is also linked in another way */
     bool law_unresolved;                   /* an unresolved link may name a governing law */
     /* Whether the provider's name and country come from the provider's own entry. */
     bool name_is_linked, country_is_linked;

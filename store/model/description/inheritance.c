@@ -106,3 +106,13 @@ bool fc_inheritance_adds_up(const struct fc_stmt_name *property)
 {
     return strcmp(property->local, "hostedOn") != 0 && !is_validity(property);
 }
+
+enum fc_err fc_inheritance_link(const struct fc_document *service, struct fc_buf *packed,
+                                struct fc_linked_entry *out)
+{
+    const enum fc_err err = fc_inheritance_pack(service, packed);
+    out->statements = fc_buf_span(packed);
+    out->issuer = fc_span_str(service->issuer ? service->issuer : "");
+    out->name = fc_span_str(service->name ? service->name : "");
+    return err;
+}

@@ -10,6 +10,11 @@
  * decides a filter stands in the document's main subject or its credential; or FC_E_NOMEM. */
 enum fc_err fc_inheritance_pack(const struct fc_document *service, struct fc_buf *out);
 
+/* Sets the members of a size's link that the service's content decides. They point into `service`
+ * and `packed`. Fails as fc_inheritance_pack does. */
+enum fc_err fc_inheritance_link(const struct fc_document *service, struct fc_buf *packed,
+                                struct fc_linked_entry *out);
+
 /* An fc_graft_filter for the properties whose values add to a size's own. The others are inherited
  * only by a size that lacks them. */
 bool fc_inheritance_adds_up(const struct fc_stmt_name *property);

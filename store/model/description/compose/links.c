@@ -499,6 +499,8 @@ void fc_describe_links(struct fc_describer *describer)
     if (describer->subject && !assembly.services_only)
         take_steps(&assembly);
 
+    about->links_service_twice =
+        about->variant_of && was_tried(&assembly, assembly.tried.count, about->variant_of);
     fc_desc_add_string(describer, &assembly.tried, about->variant_of);
     about->has_links = assembly.tried.count > 0;
     if (!about->has_links)
