@@ -113,10 +113,11 @@ static enum fc_exit report_proxy_error(const struct fc_member_client *member,
         return FC_EXIT_BUSY;
     }
     if (status == 413 && request->body) {
-        fc_cli_warn(member->cli,
-                    "%s: its proxy refuses a request of %zu bytes as too large; ask its operator to "
-                    "raise the limit on the size of requests",
-                    member->base, request->body->len);
+        fc_cli_warn(
+            member->cli,
+            "%s: its proxy refuses a request of %zu bytes as too large; ask its operator to "
+            "raise the limit on the size of requests",
+            member->base, request->body->len);
         return FC_EXIT_REFUSED;
     }
     if (status == 401 || status == 403 || status == 407) {
@@ -177,6 +178,7 @@ static enum fc_err ask(struct fc_member_client *member, struct fc_member_request
     do {
         out->len = start;
         err = fc_fetch_ask(member->fetch, &fetch, out, head, &request->status, error);
+        retry.is_node_known |= member->expects_breaks && err != FC_OK && head->was_sent;
         delay_ms = fc_fetch_retry_delay_ms(&retry, err, request->status, head);
         if (delay_ms > 0)
             wait_before_retry(member, delay_ms);

@@ -13,6 +13,7 @@ struct fc_member_client {
     char *base;                  /* without a trailing slash */
     struct fc_buf authorization; /* the NUL-terminated Authorization header value, or empty */
     bool has_answered;
+    bool expects_breaks;          /* even a first request is repeated if the line breaks */
     struct fc_progress *progress; /* a line on the terminal that messages must end first; or NULL */
 };
 

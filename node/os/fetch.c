@@ -605,7 +605,9 @@ enum fc_err fc_fetch_ask(struct fc_fetch *fetch, const struct fc_fetch_request *
                          struct fc_error *fault)
 {
     const enum fc_err err = send_request(fetch, request, out, status, fault);
-    *head = (struct fc_fetch_head){.retry_ms = 0};
+    long sent_bytes = 0;
+    (void)curl_easy_getinfo(fetch->curl, CURLINFO_REQUEST_SIZE, &sent_bytes);
+    *head = (struct fc_fetch_head){.was_sent = sent_bytes > 0};
     if (*status > 0)
         fc_fetch_head_read(fetch->curl, head);
     if (*status == 206 && head->total_count > 0) /* TM Forum's APIs answer so for a whole page */

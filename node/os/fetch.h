@@ -52,6 +52,7 @@ struct fc_fetch_head {
     char type[128];                /* "text/turtle", without parameters, in small letters */
     char etag[256], modified[64];  /* by which it is asked whether anything is new */
     bool final;                    /* it is never going to change (RFC 8246) */
+    bool was_sent;                 /* the request went out, whether or not an answer came */
     bool throttled;                /* a rate limiter or a bot protection has answered */
     bool wants_auth_token;         /* OpenStack's Keystone has asked for the header X-Auth-Token */
     uint64_t total_count;          /* of the list that it is a page of (X-Total-Count); or 0 */

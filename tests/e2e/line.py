@@ -45,7 +45,8 @@ def carry(source, sink, is_outward):
         while data := source.recv(4096):
             with lock:
                 for rate in numbers_in("rate"):
-                    due[is_outward] = max(due[is_outward], time.monotonic() - 0.2) + len(data) / rate
+                    start = max(due[is_outward], time.monotonic() - 0.2)
+                    due[is_outward] = start + len(data) / rate
                 before = counts["sent"]
                 add("sent", len(data) if is_outward else 0)
                 if any(before < cut <= counts["sent"] for cut in numbers_in("cuts")):

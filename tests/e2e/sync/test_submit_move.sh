@@ -10,6 +10,10 @@ import_machines shop 20 10
 fc shop submit --to "$hub_url" >said
 fc shop key export shop.keys >said 2>&1
 
+echo a long secret >passphrase
+chmod 600 passphrase
+fc shop key seal shop/keys/feed-operator.key --passphrase-file passphrase >said 2>&1 || fail "$(cat said)"
+
 found_hub second
 moves_and_says() {
     fc moved move "$hub_url" --from shop --federation "$federation" --recovery shop.keys \
@@ -17,6 +21,7 @@ moves_and_says() {
     grep -q "$1" said || fail "no word of \"$1\": $(cat said)"
 }
 moves_and_says 'is not admitted yet'
+grep -q 'fedcat key seal' said || fail "no word of the passphrase: $(cat said)"
 fc second review --yes >said 2>&1
 moves_and_says "fedcat submit --to $hub_url"
 ! grep -q 'not admitted' said || fail "$(cat said)"

@@ -30,6 +30,7 @@ sent_by_submit() {
 }
 
 import_machines shop 3000 10
+echo 1 >line/cuts # even the first request is repeated
 whole=$(sent_by_submit)
 eventually 60 finds 3000 "$(costing 10)"
 eventually 60 has_no_uploads

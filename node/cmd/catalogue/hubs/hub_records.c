@@ -171,8 +171,8 @@ enum fc_exit fc_hub_records_exchange(struct fc_submission *submission)
     struct fc_participant own;
     if (!find_own_participant(submission, fc_replica_ledger(submission->replica), &own)) {
         fc_cli_warn(submission->cli,
-                    "no certificate in force names this home's keys. If you have applied with "
-                    "fedcat join, repeat this command when the governors have signed");
+                    "no certificate in force names this home's keys. If you have applied, "
+                    "repeat this command when the governors have signed");
         return FC_EXIT_REFUSED;
     }
     submission->participant = own.id;

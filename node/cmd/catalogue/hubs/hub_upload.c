@@ -8,7 +8,8 @@
 #include "node/os/clock.h"
 #include "node/state/home/keyfile.h"
 
-/* A part should take half a second. A broken line then loses little, and round trips cost little. */
+/* A part should take half a second. A broken line then loses little, and round trips cost little.
+ */
 enum {
     FIRST_PART_BYTES = 32 * 1024,
     LARGEST_PART_BYTES = 384 * 1024, /* leaves room for the head in FC_PART_BYTES_MAX */

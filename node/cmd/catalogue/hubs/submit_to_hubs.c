@@ -155,6 +155,9 @@ static enum fc_exit submit(struct fc_submission *submission)
         status = record_confirmed(submission, 0);
     if (status == FC_EXIT_OK)
         status = fc_hub_versions_check(submission);
+    if ((status == FC_EXIT_BUSY || status == FC_EXIT_FAILED) && submission->hub_count > 1)
+        fc_cli_warn(submission->cli, "no hub was sent anything; to send to the others, leave that "
+                                     "one out");
     if (status == FC_EXIT_OK)
         status = fc_hub_versions_send(submission);
     if (status != FC_EXIT_OK)
@@ -203,6 +206,8 @@ static enum fc_exit run_with_hubs(struct fc_cli *cli, const char *const *urls, u
     for (uint32_t i = 0; i < count && status == FC_EXIT_OK; i++) {
         submission.hubs[i].url = urls[i];
         status = fc_member_open(cli, urls[i], &submission.hubs[i].client);
+        if (status == FC_EXIT_OK)
+            submission.hubs[i].client->expects_breaks = true;
     }
     if (status == FC_EXIT_OK)
         status = work(&submission);

@@ -9,6 +9,7 @@
 #include "node/control/cli/issuers_client.h"
 #include "node/governance/governance.h"
 #include "node/os/terminal.h"
+#include "node/state/home/keyfile.h"
 
 enum {
     TEXT_BYTES = FC_KEY_BYTES_MAX + 1024, /* an entry's key and a reason */
@@ -259,6 +260,27 @@ static bool is_partial(const struct fc_move *move)
     return move->leaves_entries || waiting > 0 || count_in_state(move, FC_MOVER_BLOCKED) > 0;
 }
 
+static bool is_sealed(const struct fc_home *home, const char *name)
+{
+    struct fc_keyfile key;
+    return fc_home_key_read(home, "feed", name, &key) == FC_OK && key.sealed;
+}
+
+static void report_lost_passphrases(struct fc_move *move)
+{
+    const struct fc_origin *origin = &move->origin;
+    for (size_t i = 0; i < move->mover_count; i++) {
+        const struct fc_mover *mover = &move->movers[i];
+        bool was_sealed = false;
+        for (size_t k = 0; k < origin->key_count; k++)
+            was_sealed |= fc_hash_eq(&origin->keys[k].participant, &mover->old_id) &&
+                          is_sealed(&origin->cli.home, origin->keys[k].name);
+        if (was_sealed && !is_sealed(&move->cli->home, mover->key_name))
+            report_leftover(move, &mover->id, FC_MOVE_STAYS,
+                            "the feed key's passphrase: protect the new key with fedcat key seal");
+    }
+}
+
 enum fc_exit fc_move_report(struct fc_move *move, struct fc_client *client)
 {
     struct fc_cli *cli = move->cli;
@@ -270,6 +292,7 @@ enum fc_exit fc_move_report(struct fc_move *move, struct fc_client *client)
         puts("In the old federation");
     report_other_participants(move, new_ledger);
     report_untrusted_issuers(move, client, new_ledger);
+    report_lost_passphrases(move);
     report_leftover(move, nullptr, FC_MOVE_STAYS,
                     "history, proofs, the governors' rules, tokens, grants and settings");
     fc_ledger_destroy(new_ledger);
@@ -287,6 +310,8 @@ enum fc_exit fc_move_report(struct fc_move *move, struct fc_client *client)
         if (!fc_client_running(client) && !move->is_first_node)
             fc_next_start(cli, false);
         puts("Once the governors have signed, run this command again to copy.");
+        if (!fc_client_running(client) && !move->is_first_node)
+            puts("If you run no node, it then tells you how to go on without one.");
     }
     (void)fflush(stdout);
     if (move->origin.is_backup)
