@@ -19,7 +19,7 @@ bool fc_delta_intake_is_signed(const struct fc_delta_intake *intake, const struc
 }
 
 enum fc_err fc_delta_intake_apply(struct fc_delta_intake *intake, const struct fc_delta *delta,
-                            const struct fc_content *contents, uint32_t count)
+                                  const struct fc_content *contents, uint32_t count)
 {
     intake->bad_count = 0;
     if (!fc_delta_intake_is_signed(intake, &delta->record))

@@ -25,6 +25,6 @@ bool fc_delta_intake_is_signed(const struct fc_delta_intake *intake, const struc
  * transaction. Fails with FC_E_SIGNATURE, with FC_E_AGAIN if the feed has to wait for disk space,
  * or as fc_replica_apply and fc_replica_apply_opening do. */
 enum fc_err fc_delta_intake_apply(struct fc_delta_intake *intake, const struct fc_delta *delta,
-                            const struct fc_content *contents, uint32_t count);
+                                  const struct fc_content *contents, uint32_t count);
 
 #endif

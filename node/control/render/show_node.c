@@ -76,7 +76,9 @@ const char *fc_show_unready(const struct fc_message_status *status)
         return "catching up";
     if (core->open == 0 && core->synced_ms == 0 && status->health.expects_peers)
         return "never in sync";
-    return status->index_ready ? NULL : "building the search index";
+    if (!status->index_ready)
+        return "building the search index";
+    return status->health.is_assembling ? "assembling offers" : NULL;
 }
 
 bool fc_show_ready(const struct fc_message_status *status)

@@ -10,7 +10,8 @@
 struct fc_health fc_health_of(const struct fc_service *service)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(service->replica);
-    struct fc_health health = {.expects_peers = service->expects_peers};
+    struct fc_health health = {.expects_peers = service->expects_peers,
+                               .is_assembling = service->is_assembling};
     struct fc_node node;
     if (fc_ledger_node(ledger, &service->node_key, &node) != FC_OK)
         health.membership = fc_revocation_of_node(ledger, &service->node_key)
@@ -39,6 +40,14 @@ bool fc_health_is_in_sync(const struct fc_service *service)
         !service->expects_peers && !fc_replica_lacks_pinned_charter(service->replica);
     return (is_alone || core_status(service).current_with > 0) &&
            !fc_restored_pending(service->home);
+}
+
+bool fc_health_has_caught_up(const struct fc_service *service)
+{
+    const struct fc_core_status core = core_status(service);
+    if (core.open > 0)
+        return core.loading == 0 && (core.in_sync_with > 0 || core.current_with > 0);
+    return core.synced_ms != 0 || !service->expects_peers || fc_restored_accepted(service->home);
 }
 
 enum fc_err fc_health_describe(const struct fc_service *service, struct fc_health *out)

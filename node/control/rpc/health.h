@@ -15,6 +15,7 @@ enum fc_membership {
 struct fc_health {
     enum fc_membership membership;
     bool expects_peers; /* false in a federation of one node */
+    bool is_assembling; /* searches still miss some of what its first entries inherit */
     bool left;          /* the operator has retired all its nodes */
     /* The node was restored from a backup and has not caught up yet. */
     bool restored;
@@ -24,7 +25,7 @@ struct fc_health {
 
 struct fc_service;
 
-/* Fills in only `membership` and `expects_peers`. */
+/* Fills in only `membership`, `expects_peers` and `is_assembling`. */
 struct fc_health fc_health_of(const struct fc_service *service);
 
 /* Fills in all members, for the response to STATUS. Returns errors of the store. */
@@ -34,5 +35,8 @@ enum fc_err fc_health_describe(const struct fc_service *service, struct fc_healt
  * (apart from feeds that wait for disk space) or expect no peers, and must not be catching up after
  * a restore. Call this only on the event loop. */
 bool fc_health_is_in_sync(const struct fc_service *service);
+
+/* Whether its peers give no reason to call the node unready. Call this only on the event loop. */
+bool fc_health_has_caught_up(const struct fc_service *service);
 
 #endif

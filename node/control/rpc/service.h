@@ -215,6 +215,7 @@ struct fc_service {
     uint64_t settle_after_ms;   /* until it pins an undisputed charter; 0: never, or it is stopped */
     struct fc_early_lists early_lists; /* whoever answers requests that write finishes them */
     bool expects_peers;         /* it knows of other nodes that run, or have run */
+    bool is_assembling;         /* see fc_offer_worker_is_complete */
     bool is_catching_up;        /* a command has started it, and will stop it again */
     bool changed;               /* set by a handler that took something in */
     bool has_spent_uploads;     /* set by a handler that applied one, until they are swept */

@@ -99,6 +99,7 @@ void fc_snapshots_leave(struct fc_snapshots *snapshots, const struct fc_service 
         .clock = service->clock,
         .gate = service->gate,
         .expects_peers = service->expects_peers,
+        .is_assembling = service->is_assembling,
         .store_fault = service->store_fault,
         .new_nodes = service->new_nodes,
     };

@@ -74,8 +74,8 @@ static enum fc_err judge(struct submission *submission, const struct fc_record *
         return FC_E_SIGNATURE;
     if (fc_replica_contest(call->replica, record) == FC_OK) {
         call->service->changed = true;
-        fc_call_say(call,
-                    "the key has signed another delta with this version: the feed is contested now");
+        fc_call_say(
+            call, "the key has signed another delta with this version: the feed is contested now");
     }
     return err;
 }
@@ -123,8 +123,9 @@ static enum fc_err apply_version(struct submission *submission, const struct fc_
     if (err == FC_E_AGAIN)
         return refuse_for_space(submission->call);
     if (err == FC_E_ROOT && intake.is_opening)
-        fc_call_say(submission->call, "the delta was prepared from different entries than this node "
-                                      "has: submit it to the node that prepared it");
+        fc_call_say(submission->call,
+                    "the delta was prepared from different entries than this node "
+                    "has: submit it to the node that prepared it");
     submission->has_bad_document = intake.bad_count > 0;
     return err == FC_OK ? note_lacking(submission, delta->list) : err;
 }
@@ -302,7 +303,8 @@ static enum fc_err submit_whole(struct fc_call *call, struct fc_span bytes,
     struct submission submission =
         submission_of(call, &(struct fc_hash){}, &delta->record, &delta->head);
     const struct fc_feed before = feed_of(&submission);
-    const bool is_next = before.version != 0 && fc_hash_eq(&delta->head.previous, &before.head_hash);
+    const bool is_next =
+        before.version != 0 && fc_hash_eq(&delta->head.previous, &before.head_hash);
     const struct fc_group_check check =
         fc_group_check_unrestricted(call->replica, &delta->head.participant);
 

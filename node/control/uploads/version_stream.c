@@ -65,9 +65,9 @@ enum fc_err fc_stream_write(struct fc_codec *codec, struct fc_span delta,
     fc_buf_put(out, delta);
     for (struct fc_op op; err == FC_OK && fc_ops_next(&parsed.list, &op);)
         if (op.kind == FC_OP_PUT)
-            err = append_slot(codec, &op,
-                              bsearch(&op.key_hash, sorted, count, sizeof *sorted, fc_compare_hashes),
-                              out);
+            err = append_slot(
+                codec, &op, bsearch(&op.key_hash, sorted, count, sizeof *sorted, fc_compare_hashes),
+                out);
     free(sorted);
     return err == FC_OK ? fc_buf_check(out) : err;
 }

@@ -288,6 +288,7 @@ static enum fc_err open_clients(struct fc_daemon *d)
         err = fc_judging_create(d->replica, d->readers, &d->log, &d->judging);
     if (err == FC_OK)
         err = fc_offer_worker_create(d->replica, d->readers, &d->log, &d->offers);
+    d->service.is_assembling = true;
     d->scrubbing.drop_copies = fc_offer_worker_settle;
     d->scrubbing.ctx = d->offers;
     if (err == FC_OK)

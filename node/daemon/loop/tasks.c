@@ -301,6 +301,18 @@ static enum fc_err update_offers(struct fc_daemon *d, uint64_t now_us)
                                    fc_offer_worker_uncarried_list(d->offers), now_us);
 }
 
+static bool has_caught_up(void *service)
+{
+    return fc_health_has_caught_up(service);
+}
+
+static enum fc_err watch_assembly(struct fc_daemon *d, uint64_t now_us)
+{
+    (void)now_us;
+    d->service.is_assembling = !fc_offer_worker_is_complete(d->offers, has_caught_up, &d->service);
+    return FC_OK;
+}
+
 /* `d->telling` is the changelog writer. */
 static uint64_t changelog_due_us(const struct fc_daemon *d)
 {
@@ -411,6 +423,7 @@ static const struct task {
     {watch_first_sync, .writes = true},
     {build_index, index_due_us, .writes = true, "cannot rebuild the search index"},
     {update_offers, offers_due_us, .writes = true},
+    {watch_assembly},
     {scrub, scrub_due_us, .writes = true},
     {watch_store, store_watch_due_us},
     {repair_store, .writes = true},

@@ -33,9 +33,8 @@ static void then_delta(struct fc_http_call *call, enum fc_err code, struct fc_sp
 static void audit_delta(struct fc_http_call *call, struct fc_span bytes)
 {
     struct fc_delta delta;
-    if (fc_delta_parse(bytes, &delta) == FC_OK) {
+    if (fc_delta_parse(bytes, &delta) == FC_OK)
         fc_http_audit_hash(call, &delta.head.participant, &delta.record.hash);
-    }
 }
 
 static void post_delta(struct fc_http_call *call)

@@ -10,7 +10,7 @@
 #include "store/core/replica/replica.h"
 
 enum {
-    FC_UPLOAD_IDLE_HOURS_MAX = 24,              /* after a member's last part */
+    FC_UPLOAD_IDLE_HOURS_MAX = 24,           /* after a member's last part */
     FC_UPLOAD_FILES_MAX = 4 * FC_HEADS_KEPT, /* of one member */
 };
 
@@ -38,8 +38,8 @@ uint64_t fc_upload_received(const struct fc_upload *upload,
                             const struct fc_upload_version *version);
 
 /* Appends a block that unpacks to `plain_bytes`. A member's files may take `quota_bytes`, and
- * FC_OPS_BYTES_MAX more for each. To stay within that, this removes the member's other uploads, or else
- * removes this one too and fails with FC_E_QUOTA. */
+ * FC_OPS_BYTES_MAX more for each. To stay within that, this removes the member's other uploads, or
+ * else removes this one too and fails with FC_E_QUOTA. */
 enum fc_err fc_upload_append(const struct fc_upload *upload,
                              const struct fc_upload_version *version, struct fc_span block,
                              uint32_t plain_bytes, uint64_t quota_bytes);

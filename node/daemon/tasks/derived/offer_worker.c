@@ -6,6 +6,7 @@
 #include "node/formats/vc_proofs/issuer_checks.h"
 #include "node/os/clock.h"
 #include "store/derived/offers/batch.h"
+#include "store/derived/offers/lookup.h"
 
 enum {
     BATCH_US = 40 * 1000, /* computing time per batch, and so the longest that a revocation waits */
@@ -48,6 +49,13 @@ struct fc_offer_worker {
      * when `settled` reaches it. `settle_deadline_us` is when to give up waiting, or 0 if nobody
      * waits. */
     uint64_t request, awaited_batch, settle_deadline_us;
+    /* The first assembly after a start or a rebuild of the index `epoch`. It concerns the
+     * `documents` that there were when the node had caught up, which `batch` is the first to see.
+     */
+    struct {
+        enum { CATCHING_UP, ASSEMBLING, COMPLETE } state;
+        uint64_t epoch, documents, batch;
+    } first;
 };
 
 static enum fc_err compute_batch(void *ctx)
@@ -109,6 +117,9 @@ static void handle_failure(struct fc_offer_worker *worker, enum fc_err err, uint
     if (err == FC_E_AGAIN || err == FC_E_MAP_FULL || err == worker->failure)
         return;
     worker->failure = err;
+    /* The condition below tells the operator, and what the node has is better than nothing. */
+    if (worker->first.state == ASSEMBLING)
+        worker->first.state = COMPLETE;
     fc_log_condition(worker->log, FC_LOG_ERROR, FC_CONDITION_TASK_FAILING, "offers",
                      "cannot update linked entries and attestations: %s; the node will retry",
                      fc_err_text(err));
@@ -148,6 +159,9 @@ static void store_batch(struct fc_offer_worker *worker, enum fc_err err, uint64_
     worker->next_us = now_us + pause_after_batch(worker, now_us);
     if (batch->settled)
         worker->settled = worker->batches_begun;
+    if (worker->first.state == ASSEMBLING && worker->batches_begun >= worker->first.batch &&
+        (batch->settled || batch->oldest_due >= worker->first.documents))
+        worker->first.state = COMPLETE;
     worker->recheck_us = now_us + RECHECK_US;
     fc_buf_clear(&worker->uncarried_list);
     fc_buf_append(&worker->uncarried_list, batch->uncarried_list.data, batch->uncarried_list.len);
@@ -180,6 +194,28 @@ void fc_offer_worker_run(struct fc_offer_worker *worker, uint64_t now_us)
     err = fc_batch_thread_begin(&worker->thread, BATCH_US);
     if (err != FC_OK)
         handle_failure(worker, err, now_us);
+}
+
+bool fc_offer_worker_is_complete(struct fc_offer_worker *worker, bool (*has_caught_up)(void *ctx),
+                                 void *ctx)
+{
+    struct fc_offer_mark mark;
+    const bool has_index = fc_offer_mark(worker->replica, &mark);
+    if (!has_index || mark.epoch != worker->first.epoch)
+        worker->first.state = CATCHING_UP;
+    worker->first.epoch = mark.epoch;
+    if (worker->first.state == CATCHING_UP && has_index && has_caught_up(ctx)) {
+        struct fc_offers_state state = {};
+        (void)fc_offers_state(worker->replica, &state);
+        worker->first.state = state.pending > 0 ? ASSEMBLING : COMPLETE;
+        worker->first.documents = mark.documents;
+        worker->first.batch = worker->batches_begun + 1;
+        if (state.pending > 0) {
+            worker->has_changes = true;
+            worker->next_us = 0;
+        }
+    }
+    return worker->first.state == COMPLETE;
 }
 
 enum fc_err fc_offer_worker_settle(void *worker, uint64_t request)

@@ -38,4 +38,9 @@ enum fc_err fc_offer_worker_settle(void *worker, uint64_t request);
  * none. The span is valid until the next fc_offer_worker_run. */
 struct fc_span fc_offer_worker_uncarried_list(const struct fc_offer_worker *worker);
 
+/* Whether the entries that the node held when it had caught up, since its start or the last rebuild
+ * of its index, are assembled. Later changes do not make it false. Call it in every turn. */
+bool fc_offer_worker_is_complete(struct fc_offer_worker *worker, bool (*has_caught_up)(void *ctx),
+                                 void *ctx);
+
 #endif
