@@ -149,8 +149,11 @@ class Governor:
 
     def enrol(self, node: Node, *options: str) -> Path:
         """Lets a new node join and apply, and returns its certificate."""
-        name = node.home.name
         node.fedcat("join", self.charter)
+        return self.apply(node, node.home.name, *options)
+
+    def apply(self, node: Node, name: str, *options: str) -> Path:
+        """Lets a participant apply at that node, and returns its certificate."""
         node.fedcat("apply", "--name", name, "--country", "DE", "--url", f"https://{name}.example",
                     "--federation", self.charter, "--out", self.applications, *options)
         return self.admit(name)

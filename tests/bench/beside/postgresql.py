@@ -114,6 +114,19 @@ class PostgreSql(Pair):
         """As its program says."""
         return self.place.run(self.programs / "postgres", "--version").split()[2]
 
+    def initialise(self, side: str) -> None:
+        """Makes one server's data folder."""
+        self.place.run(self.programs / "initdb", "--username=postgres", "--locale=C",
+                       "--encoding=UTF8", "--auth-local=trust", "--auth-host=scram-sha-256",
+                       "--no-sync", self.folders[side])
+
+    def shut_down(self) -> None:
+        """An immediate shutdown. SIGKILL would leave workers and shared memory behind."""
+        for client in self.clients.values():
+            client.close()
+        for process in self.place.running[::-1]:
+            self.place.stop(process, signal.SIGQUIT)
+
     def serve(self, side: str) -> subprocess.Popen:
         """Starts one server and connects to it."""
         options = CONFIGURATION | SIDES[side]
@@ -129,9 +142,7 @@ class PostgreSql(Pair):
     def create(self, offers: Offers, folder: Path) -> None:
         """Makes both data folders in that folder: a full source, and an empty replica."""
         for side, client in self.clients.items():
-            self.place.run(self.programs / "initdb", "--username=postgres", "--locale=C",
-                           "--encoding=UTF8", "--auth-local=trust", "--auth-host=scram-sha-256",
-                           "--no-sync", self.folders[side])
+            self.initialise(side)
             process = self.serve(side)
             client(TABLE)
             if side == "source":
@@ -230,8 +241,4 @@ class PostgreSql(Pair):
         try:
             return super().measure(offers) | self.at_rest(offers)
         finally:
-            for client in self.clients.values():
-                client.close()
-            # An immediate shutdown. SIGKILL would leave workers and shared memory behind.
-            for process in self.place.running[::-1]:
-                self.place.stop(process, signal.SIGQUIT)
+            self.shut_down()

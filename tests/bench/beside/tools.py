@@ -38,6 +38,11 @@ def build_release(commit: str, folder: Path) -> Path:
     return program
 
 
+def release_program(release: str, folder: Path) -> Path:
+    """The program that `release` names, or else a build of that commit in the folder."""
+    return Path(release).resolve() if Path(release).is_file() else build_release(release, folder)
+
+
 def terminate(*_: object) -> NoReturn:
     """Exits through the clean-up, which a second signal must not interrupt."""
     signal.signal(signal.SIGTERM, signal.SIG_IGN)
