@@ -256,6 +256,8 @@ fc_add_test(bench_peers COMMAND ${here}/bench/peers --offers 200 --rounds 2 --on
             LABELS all NEEDS fedcat fedcat-pair fedcat-floor fedcat-bench fedcat-published fedcat-answers)
 fc_add_test(bench_peers_search LABELS all NEEDS fedcat fedcat-pair PACKAGES postgresql
             COMMAND ${here}/bench/peers --offers 200 --rounds 1 --only fedcat,postgresql)
+fc_add_test(bench_peers_machines LABELS all NEEDS fedcat PACKAGES postgresql
+            COMMAND ${here}/bench/peers machines --sizes 200 --rounds 1 --only fedcat,postgresql)
 fc_add_test(million_entries COMMAND ${here}/bench/large --offers 1000000 LABELS nightly
             NEEDS fedcat TIMEOUT 3600)
 add_executable(add_members tools/add_members.c bench/offers.c)

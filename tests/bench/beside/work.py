@@ -10,6 +10,26 @@ from beside.searches import Searches
 
 WARM = 5  # published before those that count
 PUBLISHING_S = 6  # no publish starts later, once there are two
+ROWS = {
+    "fresh_durable_s": "a fresh replica has all on its disk: s",
+    "fresh_verified_s": "... and has verified who published what: s",
+    "fresh_searchable_s": "... and finds all by their words: s",
+    "fresh_processor_s": "a fresh replica, processor time with its source: s",
+    "settled_processor_s": "a fresh replica alone, processor time until no work is left: s",
+    "fresh_written_mb": "a fresh replica, written to the disk: MB",
+    "changed_s": "a replica starts and catches up with {changes:,} changes: s",
+    "changed_written_mb": "written to the disk meanwhile: MB",
+    "visible_median_ms": "published, visible at the replica, on both disks: ms",
+    "visible_p99_ms": "the same, the slowest of a round: ms",
+    "visible_written_kb": "written to the disk for each: KB",
+    "busy_median_ms": "published and visible, right after the full sync: ms",
+    "busy_p99_ms": "the same, the slowest of a round: ms",
+    "unsynced_median_ms": "published, visible, not waiting for disks: ms",
+    "unsynced_p99_ms": "the same, the slowest of a round: ms",
+    "search_rare_ms": "a search at the replica with top 20, total and 3 facets, a rare term: ms",
+    "search_common_ms": "the same, one common word: ms",
+    "search_two_ms": "the same, two common words: ms",
+    "size_mb": "the replica's size on disk: MB"}
 
 
 def key(offer):
@@ -26,6 +46,8 @@ class Offers:
         self.count = count
         self.changes = min(1000, count // 20)
         self.published = min(100, count // 20)
+        self.title = f"{count:,} offers of 2,084 bytes"
+        self.rows = {name: text.format(changes=self.changes) for name, text in ROWS.items()}
 
     def prepared(self, name, make):
         """A folder with a program's input, which `make(folder)` fills in the first round."""
