@@ -62,3 +62,27 @@ def machines(count, surcharge):
                      f"{SITES[number % len(SITES)]},{cores},{4 * cores},{20 * cores} GB,x86,"
                      f"{5 * cores + surcharge}.50 EUR/month")
     return "\n".join(lines) + "\n"
+
+
+def services(certificates):
+    """A sheet with a service for each certificate, which runs in the countries of all sites."""
+    countries = "; ".join(site[-3:-1] for site in SITES)
+    lines = ["ID,Name,Type,Variant of,Service category,Certifications,Data stored in,vCPU,RAM (GB),"
+             "Disk,Price"]
+    lines += [f"s{number},Compute {number},service,,Virtual machine,{certificate},{countries},,,,"
+              for number, certificate in enumerate(certificates)]
+    return "\n".join(lines) + "\n"
+
+
+def sizes(count, service_count):
+    """More rows for that sheet. Every size has at least 2 vCPUs and 4 GB."""
+    generator = random.Random(1)
+    lines = []
+    for number in range(count):
+        cores = 2 ** generator.randint(1, 6)
+        monthly = cores * generator.uniform(4, 12)
+        price = generator.choice([f"{monthly / 730:.4f} EUR/hour", f"{monthly:.2f} EUR/month"])
+        lines.append(f"m{number},Machine {number},service,s{number % service_count},,,"
+                     f"{generator.choice(SITES)},{cores},{cores * generator.choice([2, 4, 8])},"
+                     f"{20 * cores} GB,{price}")
+    return "\n".join(lines) + "\n"
