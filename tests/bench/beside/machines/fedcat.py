@@ -23,7 +23,7 @@ from beside.place import PATIENCE_S, Place, Spent, connect, until
 from beside.searches import exchange
 
 CSV_ROWS = 1000
-REPEATS = 7  # of a page or a download
+CSV_REPEATS, PAGE_REPEATS = 7, 100
 
 type Figures = dict[str, float]
 
@@ -165,17 +165,18 @@ class FedcatMachines(Fedcat, Contender):
         self.asked = self.source
         return found
 
-    def fetch_ms(self, path: str) -> tuple[float, str]:
+    def fetch_ms(self, path: str, repeats: int) -> tuple[float, str]:
         """The median time, and the text."""
         text = self.source.get(path).decode()
-        times = [elapsed_s(partial(self.source.get, path)) for _ in range(REPEATS)]
+        times = [elapsed_s(partial(self.source.get, path)) for _ in range(repeats)]
         return 1e3 * statistics.median(times), text
 
     def downloads(self, catalogue: Catalogue) -> Figures:
-        csv_ms, text = self.fetch_ms("/search.csv?" + urlencode({"q": "vcpu:>=1 sort:monthly"}))
+        csv_ms, text = self.fetch_ms("/search.csv?" + urlencode({"q": "vcpu:>=1 sort:monthly"}),
+                                     CSV_REPEATS)
         require_rows("/search.csv", text, min(CSV_ROWS, len(catalogue.sizes)))
 
-        page_ms, text = self.fetch_ms(f"/?{query(BROAD[0])}")
+        page_ms, text = self.fetch_ms(f"/?{query(BROAD[0])}", PAGE_REPEATS)
         expected = catalogue.expected(BROAD[0])
         shown = {provider for size, (provider, _) in expected.rows.items()
                  if re.search(rf"\b{size}\b", text)}
