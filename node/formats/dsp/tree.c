@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "store/index/analyser/access_marks.h"
+
 bool fc_dsp_is_any(const char *word, const char *const *list)
 {
     for (; *list; list++)
@@ -12,8 +14,8 @@ bool fc_dsp_is_any(const char *word, const char *const *list)
 
 bool fc_dsp_is_policy(const char *local)
 {
-    static const char *const names[] = {"hasPolicy", "servicePolicy", "policy", nullptr};
-    return fc_dsp_is_any(local, names);
+    /* The index must agree, or listings would skip offers that have a policy. */
+    return fc_access_is_policy(local);
 }
 
 const struct fc_dsp_value *fc_dsp_values(const struct fc_dsp_value *node, const char *local)

@@ -1,6 +1,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/index/analyser/access_marks.h"
 #include "store/index/analyser/analyser.h"
 #include "store/index/analyser/hyphenated.h"
 #include "store/index/analyser/identifier_terms.h"
@@ -625,6 +626,7 @@ enum fc_err fc_analyse(struct fc_analyser *analyser, uint32_t generation,
         add_languages(analyser);
         add_document(analyser, &document, &head);
         add_places(analyser, &document, entry->key);
+        fc_access_marks_add(analyser, entry, &document);
         fc_document_finish(&document);
     } else
         fc_terms_add_item(&analyser->terms, FC_TAG_NAME, NULL, 0); /* sorted by, all the same */

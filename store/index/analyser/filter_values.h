@@ -49,6 +49,7 @@ enum fc_filter_term {
     FC_FILTER_HAS_START,
     FC_FILTER_SERVICE_STATUS, /* of a size whose service is not active: one byte */
     FC_FILTER_STATED,         /* an enum fc_stated_mark, one byte */
+    FC_FILTER_ACCESS,         /* an enum fc_access_mark, one byte (access_marks.h) */
 };
 
 /* What a service states or lacks, for the counts of those that a filter cannot judge. Each mark is

@@ -21,7 +21,7 @@
 #include "store/kv/core/kv.h"
 
 enum {
-    FC_INDEX_LAYOUT = 37,       /* and extraction; see fc_index_version */
+    FC_INDEX_LAYOUT = 38,       /* and extraction; see fc_index_version */
     FC_INDEX_PENDING_MAX = 256, /* rows that searches read before they are merged */
     FC_INDEX_CHANGES_MIN = FC_INDEX_PENDING_MAX + 1, /* that are written together */
     FC_INDEX_PURGES_MAX = 128 * 1024, /* deleted documents, before commits take them out */

@@ -97,7 +97,7 @@ enum fc_err fc_document_show(struct fc_span bytes, struct fc_document *out,
                              void *ctx);
 /* The last two again, for a caller that reads many documents (store/model/description/cache.h). Of
  * the summary, the first sets only the key, kind, subject, name, language, provider and its name,
- * format, issuer, country, validity, themes and labels. */
+ * format, issuer, country, validity, endpoint, themes and labels. */
 struct fc_desc_cache;
 enum fc_err fc_document_index_cached(
     struct fc_desc_cache *cache, struct fc_span bytes, const struct fc_document_extras *extras,

@@ -204,6 +204,7 @@ void fc_summary_fill_indexed(struct fc_describer *describer, struct fc_document 
     out->valid_from =
         validity_of(describer, about->valid_from, FC_PROPS(FC_PROP_VALID_FROM, FC_PROP_ISSUED));
     out->valid_until = validity_of(describer, about->valid_until, FC_PROPS(FC_PROP_VALID_UNTIL));
+    out->endpoint = field_text(describer, endpoint_of(describer));
     fill_lists(describer, out);
 }
 
@@ -220,7 +221,6 @@ void fc_summary_fill_rest(struct fc_describer *describer, struct fc_document *ou
         fc_summary_truncate(describer, text_in_own_language(describer, about->descriptions),
                             FC_SUMMARY_DESCRIPTION_BYTES_MAX);
     out->terms = field_text(describer, about->terms.count > 0 ? about->terms.items[0] : nullptr);
-    out->endpoint = field_text(describer, endpoint_of(describer));
     out->license = field_text(describer, license_of(describer));
     for (uint32_t i = 0; i < about->keywords.count; i++)
         add_list_item(describer, &keywords, about->keywords.items[i].text);
