@@ -6,29 +6,13 @@
 #include <stdlib.h>
 
 #include "node/http/ckan/solr.h"
-
-/* Adds a clause that requires `field` to equal one of `values`, a NULL-terminated list. */
-static enum fc_err add_any_of_clause(struct fc_query *query, enum fc_query_field field,
-                                     const char *const values[])
-{
-    /* The argument `false` means that the clause is not negated. */
-    enum fc_err err = fc_query_clause(query, false);
-    for (size_t i = 0; values[i] && err == FC_OK; i++)
-        err = fc_query_term(query, field, FC_QUERY_EQUAL, fc_span_str(values[i]));
-    return err;
-}
+#include "node/http/interop/current_offers.h"
 
 enum fc_err fc_ckan_find_all_packages(struct fc_replica *replica, struct fc_docs **docs)
 {
-    static const char *const kinds[] = {"dataset", "data service", "service", "resource", nullptr};
-    static const char *const states[] = {"active", "deprecated", nullptr};
     struct fc_query query;
     struct fc_query_result *result = nullptr;
-    fc_query_init(&query);
-    query.limit = 0; /* only the set of matches is wanted, not a page of hits */
-    enum fc_err err = add_any_of_clause(&query, FC_QUERY_KIND, kinds);
-    if (err == FC_OK)
-        err = add_any_of_clause(&query, FC_QUERY_STATE, states);
+    enum fc_err err = fc_current_offers_query(&query);
     if (err == FC_OK)
         err = fc_query_run_within(replica, &query, nullptr, nullptr, docs, &result);
     fc_query_result_destroy(result);

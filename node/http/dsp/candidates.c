@@ -179,27 +179,58 @@ enum fc_err fc_dsp_candidates_open(struct fc_replica *replica, const struct fc_d
     return err == FC_E_MISSING || err == FC_E_STALE || err == FC_E_CORRUPT ? FC_OK : err;
 }
 
+/* FC_E_BOUND: too many. */
+static enum fc_err list_matches(const struct fc_query_matches *matches,
+                                struct fc_dsp_candidates *out)
+{
+    struct fc_query_document document = {};
+    enum fc_err err = FC_OK;
+    if (matches->count > FC_DSP_CANDIDATES_MAX)
+        err = FC_E_BOUND;
+    else if (!(out->list = calloc(matches->count + 1, sizeof *out->list)))
+        err = FC_E_NOMEM;
+    for (uint32_t from = 0; err == FC_OK && out->count < matches->count;
+         from = document.number + 1) {
+        err = fc_query_matches_from(matches, from, &document);
+        out->list[out->count++] =
+            (struct fc_interop_place){true, document.participant, document.key_hash};
+    }
+    return err;
+}
+
 /* Without views no document has to be read, as it has for a hit. FC_E_BOUND: too many. */
 static enum fc_err take_matches(struct fc_replica *replica, const struct fc_query *query,
                                 struct fc_dsp_candidates *out)
 {
     struct fc_query_matches matches;
-    struct fc_query_document document = {0};
     enum fc_err err = fc_query_matches_open(replica, query, &matches);
     if (err != FC_OK)
         return err;
-    if (matches.count > FC_DSP_CANDIDATES_MAX)
-        err = FC_E_BOUND;
-    else if (!(out->list = calloc(matches.count + 1, sizeof *out->list)))
-        err = FC_E_NOMEM;
-    for (uint32_t from = 0; err == FC_OK && out->count < matches.count;
-         from = document.number + 1) {
-        err = fc_query_matches_from(&matches, from, &document);
-        out->list[out->count++] =
-            (struct fc_interop_place){true, document.participant, document.key_hash};
-    }
+    err = list_matches(&matches, out);
     fc_query_matches_close(&matches);
     return err;
+}
+
+/* Sorts the list if it is complete, and drops it otherwise. Returns the error that remains. */
+static enum fc_err conclude(struct fc_dsp_candidates *out, enum fc_err err)
+{
+    out->found = err == FC_OK;
+    if (out->found)
+        qsort(out->list, out->count, sizeof *out->list, compare);
+    else
+        fc_dsp_candidates_finish(out);
+    out->too_many = err == FC_E_BOUND;
+    /* Without an index that can be asked, the entries themselves are there still. */
+    if (err == FC_E_BOUND || err == FC_E_MISSING || err == FC_E_STALE || err == FC_E_CORRUPT)
+        return FC_OK;
+    return err;
+}
+
+enum fc_err fc_dsp_candidates_list(const struct fc_query_matches *matches,
+                                   struct fc_dsp_candidates *out)
+{
+    *out = (struct fc_dsp_candidates){};
+    return conclude(out, list_matches(matches, out));
 }
 
 enum fc_err fc_dsp_candidates_find(const struct fc_readable *readable,
@@ -217,16 +248,8 @@ enum fc_err fc_dsp_candidates_find(const struct fc_readable *readable,
                                             : take_page(readable, ask, out, &next);
             ask->cursor = fc_buf_span(&next);
         } while (err == FC_OK && next.len > 0);
-        out->found = err == FC_OK;
+        err = conclude(out, err);
     }
-    if (out->found)
-        qsort(out->list, out->count, sizeof *out->list, compare);
-    else
-        fc_dsp_candidates_finish(out);
-    out->too_many = err == FC_E_BOUND;
-    /* Without an index that can be asked, the entries themselves are there still. */
-    if (err == FC_E_BOUND || err == FC_E_MISSING || err == FC_E_STALE || err == FC_E_CORRUPT)
-        err = FC_OK;
     fc_buf_finish(&next);
     free(ask);
     return err;

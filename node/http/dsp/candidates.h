@@ -21,6 +21,9 @@ struct fc_dsp_candidates { /* all zero: not found, look at every entry */
 enum fc_err fc_dsp_candidates_find(const struct fc_readable *readable,
                                    const struct fc_dsp_query *query,
                                    struct fc_dsp_candidates *out);
+/* The same of matches that the caller has found. */
+enum fc_err fc_dsp_candidates_list(const struct fc_query_matches *matches,
+                                   struct fc_dsp_candidates *out);
 void fc_dsp_candidates_finish(struct fc_dsp_candidates *candidates);
 /* The first candidate of a participant after a key hash (NULL: any), or else of a later
  * participant; `count`: there is none. */

@@ -6,6 +6,7 @@
 
 #include "node/formats/dsp/upstream_ids.h"
 #include "node/http/dsp/entry_dataset.h"
+#include "node/http/dsp/unlisted.h"
 #include "node/os/clock.h"
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/strict.h"
@@ -137,7 +138,7 @@ static enum fc_err step(struct fc_dsp_scan *scan, struct fc_replica *from,
     scan->bucket.whole = scan->bucket.whole && entry->state != FC_CONTENT_MISSING;
     if (outcome == FC_DSP_DATASET && !emits) {
         scan->passed++;
-        scan->last = scan->at;
+        scan->last = scan->counts_after = scan->at;
     } else if (outcome == FC_DSP_DATASET) {
         scan->count++;
         fc_buf_append(&scan->places, &scan->at, sizeof scan->at);
@@ -374,7 +375,47 @@ static enum fc_err join(struct fc_dsp_scan *scan, struct fc_replica *replica)
     return FC_E_AGAIN;
 }
 
-static enum fc_err step_feeds(struct fc_dsp_scan *scan, struct fc_replica *replica)
+/* Adds the unlisted offers that this slice went past to the page's counts. Those after the page's
+ * last dataset are only pending, because the next page may get them. */
+static enum fc_err count_unlisted(struct fc_dsp_scan *scan, const struct fc_dsp_unlisted *unlisted,
+                                  bool found_datasets, bool reached_end)
+{
+    const struct fc_interop_place *after = &scan->counts_after;
+    if (scan->passed < scan->skip)
+        return FC_OK;
+    if (found_datasets) {
+        const enum fc_err err = fc_dsp_unlisted_count(unlisted, after, &scan->last,
+                                                      &scan->left_out[unlisted->outcome]);
+        if (err != FC_OK)
+            return err;
+        after = &scan->last;
+    }
+    return fc_dsp_unlisted_count(unlisted, after, reached_end ? nullptr : &scan->at,
+                                 &scan->pending[unlisted->outcome]);
+}
+
+/* One slice that reads only the offers which may be listed. */
+static enum fc_err step_listable(struct fc_dsp_scan *scan, struct fc_replica *replica,
+                                 const struct fc_dsp_unlisted *unlisted)
+{
+    const uint64_t count_before = scan->count;
+    enum fc_err err = FC_OK;
+    /* A list of candidates would lack a reader's restricted offers. */
+    if (!scan->asked && scan->readable.view_count == 0)
+        err = fc_dsp_candidates_list(&unlisted->others, &scan->candidates);
+    if (err != FC_OK)
+        return err;
+    scan->asked = true;
+    scan->counts_after = scan->at;
+    scan->matches = unlisted->others;
+    const enum fc_err stop = fc_replica_feeds(replica, step_feed, scan);
+    scan->matches = (struct fc_query_matches){};
+    if (stop == FC_OK || stop == FC_E_AGAIN)
+        err = count_unlisted(scan, unlisted, scan->count > count_before, stop == FC_OK);
+    return err == FC_OK ? stop : err;
+}
+
+static enum fc_err step_matching(struct fc_dsp_scan *scan, struct fc_replica *replica)
 {
     enum fc_err err = FC_OK;
     if (scan->tallies) { /* what is counted must be true of this commit */
@@ -393,6 +434,24 @@ static enum fc_err step_feeds(struct fc_dsp_scan *scan, struct fc_replica *repli
     fc_query_matches_close(&scan->matches);
     scan->matches = (struct fc_query_matches){0};
     free(ask);
+    return err;
+}
+
+static enum fc_err step_feeds(struct fc_dsp_scan *scan, struct fc_replica *replica)
+{
+    /* Under a filter, an unlisted offer counts only if it matches, which takes reading it. A fork's
+     * tallies hold the outcome of every entry. */
+    if (scan->query.count > 0 || scan->tallies || scan->every_entry)
+        return step_matching(scan, replica);
+    struct fc_dsp_unlisted unlisted;
+    enum fc_err err = fc_dsp_unlisted_open(replica, scan->default_policy.len > 0, &unlisted);
+    if (err == FC_OK && unlisted.docs) {
+        err = step_listable(scan, replica, &unlisted);
+    } else if (err == FC_OK) {
+        fc_dsp_candidates_finish(&scan->candidates); /* of a slice that had the index */
+        err = step_matching(scan, replica);
+    }
+    fc_dsp_unlisted_close(&unlisted);
     return err;
 }
 

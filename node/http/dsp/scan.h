@@ -41,6 +41,7 @@ struct fc_dsp_scan {
     bool asked;
     struct fc_dsp_candidates candidates;
     struct fc_query_matches matches; /* during a slice, if the candidates are too many to list */
+    struct fc_interop_place counts_after; /* in a slice: entries up to here do not count in it */
     uint64_t until_us;
     uint64_t pending[FC_DSP_OUTCOMES];
     struct fc_buf content;

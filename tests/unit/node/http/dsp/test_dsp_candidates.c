@@ -37,6 +37,7 @@ struct fixture {
     uint64_t rng;
     size_t by_index, compared;
     struct fc_dsp_tallies *tallies;
+    struct fc_span default_policy;
 };
 
 static void setup(struct fixture *f, uint64_t seed)
@@ -44,6 +45,7 @@ static void setup(struct fixture *f, uint64_t seed)
     static const char *const labels[PARTIES] = {"acme", "other", "third"};
     memset(f, 0, sizeof *f);
     f->rng = seed;
+    f->default_policy = fc_span_str(policy);
     f->tallies = fc_dsp_tallies_create();
     fc_test_federation_init(&f->fed, "candidates", 3);
     fc_test_node_init_index(&f->node, FC_TEST_MEMORY, &f->fed, "node");
@@ -249,7 +251,7 @@ static void read_query(const char *filter, struct fc_dsp_query *query)
 static void run(struct fixture *f, const char *filter, const struct fc_interop_place *from,
                 uint64_t limit, uint64_t skip, bool every_entry, struct fc_dsp_scan *scan)
 {
-    *scan = (struct fc_dsp_scan){.default_policy = fc_span_str(policy),
+    *scan = (struct fc_dsp_scan){.default_policy = f->default_policy,
                                  .limit = limit,
                                  .skip = skip,
                                  .at = *from,
@@ -264,7 +266,7 @@ static uint64_t compare_located(struct fixture *f, const char *filter,
                                 const struct fc_interop_place *from,
                                 const struct fc_dsp_scan *whole)
 {
-    struct fc_dsp_scan fork, scan = {.default_policy = fc_span_str(policy),
+    struct fc_dsp_scan fork, scan = {.default_policy = f->default_policy,
                                      .limit = whole->limit,
                                      .skip = whole->skip,
                                      .at = *from,
@@ -719,6 +721,93 @@ static void without_an_index(void **state)
     free(f);
 }
 
+static void publish_offer(struct fixture *f, unsigned number, const char *scheme, const char *more)
+{
+    char key[64], content[512];
+    snprintf(key, sizeof key, "%s:offer:%u", scheme, number);
+    snprintf(content, sizeof content, "{\"@id\":\"%s\",\"@type\":\"gx:ServiceOffering\"%s}", key,
+             more);
+    fc_test_publish_one(&f->node, &f->parties[number % PARTIES], key, content);
+}
+
+static uint64_t work_of_listing(struct fixture *f)
+{
+    struct fc_dsp_scan scan;
+    run(f, "{}", &(struct fc_interop_place){}, 1000, 0, false, &scan);
+    const uint64_t work = scan.work;
+    fc_dsp_scan_finish(&scan);
+    return work;
+}
+
+/* Slices of one entry each must add up to the counts of a scan that reads everything. */
+static void compare_in_slices(struct fixture *f)
+{
+    struct fc_dsp_scan whole, sliced = {.default_policy = f->default_policy, .limit = 4, .skip = 2};
+    run(f, "{}", &(struct fc_interop_place){}, sliced.limit, sliced.skip, true, &whole);
+    read_query("{}", &sliced.query);
+    while (!sliced.done)
+        assert_ok(fc_dsp_scan_run(&sliced, f->node.replica, 0));
+    assert_int_equal(sliced.count, sliced.limit);
+    for (int i = FC_DSP_NO_POLICY; i < FC_DSP_OUTCOMES; i++)
+        assert_int_equal(sliced.left_out[i], whole.left_out[i]);
+    fc_dsp_scan_finish(&sliced);
+    fc_dsp_scan_finish(&whole);
+}
+
+#define WITH_ENDPOINT ",\"gx:endpoint\":{\"gx:endpointURL\":\"https://api.example/\"}"
+#define WITH_POLICY                                                                                \
+    ",\"odrl:hasPolicy\":{\"odrl:permission\":{\"odrl:action\":{\"@id\":\"odrl:use\"}}}"
+
+static void unlisted_offers_are_counted_without_reading(void **)
+{
+    static struct fixture f;
+    struct fc_test_batch batch = {};
+    setup(&f, 1);
+    unsigned number = 0;
+    for (unsigned i = 0; i < 10; i++) {
+        publish_offer(&f, number++, "urn", WITH_POLICY WITH_ENDPOINT);
+        publish_offer(&f, number++, "urn", WITH_POLICY);
+        publish_offer(&f, number++, "urn", WITH_ENDPOINT);
+        publish_offer(&f, number++, "dct", ""); /* its id cannot be written */
+        publish_offer(&f, number++, "urn", "");
+    }
+    const uint64_t work_with_default = work_of_listing(&f);
+    f.default_policy = (struct fc_span){};
+    const uint64_t work_without = work_of_listing(&f);
+
+    while (number < 400)
+        publish_offer(&f, number++, "urn", "");
+    fc_test_batch_status(&batch, "urn:offer:300", FC_STATUS_ENDED);
+    fc_test_batch_status(&batch, "urn:offer:303", FC_STATUS_DEPRECATED);
+    assert_ok(fc_test_publish(&f.node, &f.parties[0], &batch, nullptr));
+    fc_test_batch_finish(&batch);
+
+    assert_int_equal(work_of_listing(&f), work_without);
+    compare_all(&f, "{}", 3);
+    compare_in_slices(&f);
+    f.default_policy = fc_span_str(policy);
+    fc_dsp_tallies_destroy(f.tallies); /* they were counted without the default */
+    f.tallies = fc_dsp_tallies_create();
+    assert_int_equal(work_of_listing(&f), work_with_default);
+    compare_all(&f, "{}", 3);
+    compare_in_slices(&f);
+    teardown(&f);
+}
+
+/* The index marks offers by a lenient reading of its own, which must agree with the conversion. */
+static void the_samples_are_left_out_alike(void **)
+{
+    static struct fixture f;
+    setup(&f, 1);
+    publish_samples(&f, FEDCAT_SOURCE_DIR "/node/samples", 0);
+    compare_all(&f, "{}", 7);
+    f.default_policy = (struct fc_span){};
+    fc_dsp_tallies_destroy(f.tallies);
+    f.tallies = fc_dsp_tallies_create();
+    compare_all(&f, "{}", 7);
+    teardown(&f);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -731,6 +820,8 @@ int main(void)
         cmocka_unit_test(too_many_are_looked_at_one_by_one),
         cmocka_unit_test(patterns_count_as_work),
         cmocka_unit_test(without_an_index),
+        cmocka_unit_test(unlisted_offers_are_counted_without_reading),
+        cmocka_unit_test(the_samples_are_left_out_alike),
     };
     return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
 }
