@@ -308,7 +308,8 @@ static enum fc_err show_package(struct fc_ckan_request *request, struct page *pa
  * for. This is one step of that task. */
 static enum fc_err index_resources(void *index, struct fc_replica *replica, uint64_t until_us)
 {
-    return fc_name_index_update(index, replica, until_us, fc_ckan_index_resource_ids, nullptr);
+    return fc_name_index_update_marked(index, replica, FC_ACCESS_HAS_DISTRIBUTION, until_us,
+                                       fc_ckan_index_resource_ids, nullptr);
 }
 
 /* Looks up which entry has the resource `id`. If the index does not know the id, starts a

@@ -8,6 +8,8 @@
 
 #include "node/os/clock.h"
 #include "store/core/replica/news.h"
+#include "store/search/run/marked.h"
+#include "store/search/run/query.h"
 #include "store/util/hash_table.h"
 #include "store/util/list.h"
 #include "store/util/os/entropy.h"
@@ -46,6 +48,10 @@ struct fc_name_index {
     size_t count, cap;           /* of `rows` */
     struct feed_progress *feeds;
     size_t feed_count, feed_cap;
+    /* For fc_name_index_update_marked: the documents that it has indexed, and the epoch of the
+     * search index that numbered them. */
+    struct fc_docs *indexed_docs;
+    uint64_t epoch;
 
     /* Set during an update. */
     struct fc_replica *replica;
@@ -83,6 +89,7 @@ void fc_name_index_destroy(struct fc_name_index *index)
         free(index->rows);
         fc_hash_table_finish(&index->newest);
         free(index->feeds);
+        fc_docs_destroy(index->indexed_docs);
         free(index);
     }
 }
@@ -205,18 +212,24 @@ static enum fc_err update_feed(void *ctx, const struct fc_feed *feed)
     return err;
 }
 
+static void reset(struct fc_name_index *index)
+{
+    fc_hash_table_clear(&index->newest);
+    index->indexed_count = index->count = index->feed_count = 0;
+    fc_docs_destroy(index->indexed_docs);
+    index->indexed_docs = nullptr;
+}
+
 /* Changes and deletions leave stale rows. Once over twice as many entries have been indexed as now
  * exist, most rows are stale, so the index is emptied and the next update rebuilds it. */
 static void reset_if_stale(struct fc_name_index *index)
 {
-    if (index->indexed_count / 2 > index->entries + STALE_ROWS_ALLOWED) {
-        fc_hash_table_clear(&index->newest);
-        index->indexed_count = index->count = index->feed_count = 0;
-    }
+    if (index->indexed_count / 2 > index->entries + STALE_ROWS_ALLOWED)
+        reset(index);
 }
 
-enum fc_err fc_name_index_update(struct fc_name_index *index, struct fc_replica *replica,
-                                 uint64_t until_us, fc_name_index_extractor *names, void *ctx)
+static void begin_update(struct fc_name_index *index, struct fc_replica *replica, uint64_t until_us,
+                         fc_name_index_extractor *names, void *ctx)
 {
     pthread_mutex_lock(&index->mutex);
     index->replica = replica;
@@ -224,6 +237,18 @@ enum fc_err fc_name_index_update(struct fc_name_index *index, struct fc_replica 
     index->ctx = ctx;
     index->until_us = until_us;
     index->entries = index->next_feed = 0;
+}
+
+static void end_update(struct fc_name_index *index)
+{
+    index->replica = nullptr;
+    pthread_mutex_unlock(&index->mutex);
+}
+
+enum fc_err fc_name_index_update(struct fc_name_index *index, struct fc_replica *replica,
+                                 uint64_t until_us, fc_name_index_extractor *names, void *ctx)
+{
+    begin_update(index, replica, until_us, names, ctx);
     enum fc_err err = fc_replica_feeds(replica, update_feed, index);
     if (err == FC_OK) {
         reset_if_stale(index);
@@ -232,8 +257,73 @@ enum fc_err fc_name_index_update(struct fc_name_index *index, struct fc_replica 
         if (needs_rebuild)
             err = FC_E_AGAIN;
     }
-    index->replica = nullptr;
-    pthread_mutex_unlock(&index->mutex);
+    end_update(index);
+    return err;
+}
+
+/* Indexes one document of the search index. Returns FC_E_AGAIN after it if the time is up. */
+static enum fc_err index_document(struct fc_name_index *index,
+                                  const struct fc_query_matches *matches, uint32_t number)
+{
+    struct fc_query_document document;
+    struct fc_buf entry_buf = {};
+    struct fc_entry entry;
+    enum fc_err err = fc_query_matches_from(matches, number, &document);
+    index->next_feed = index->feed; /* neighbouring documents are usually of one feed */
+    if (err == FC_OK)
+        err = select_feed(index, &document.participant);
+    if (err == FC_OK) {
+        err = fc_replica_entry(index->replica, &document.participant, &document.key_hash,
+                               &entry_buf, &entry);
+    }
+    if (err == FC_OK)
+        err = index_entry(index, &entry);
+    if (err == FC_OK || err == FC_E_AGAIN)
+        fc_docs_add(index->indexed_docs, number);
+    fc_buf_finish(&entry_buf);
+    return err;
+}
+
+/* A changed entry gets a new document number, so the documents that were not seen yet are all that
+ * has to be read. */
+static enum fc_err index_new_documents(struct fc_name_index *index,
+                                       const struct fc_query_matches *matches, struct fc_docs *docs)
+{
+    index->entries = fc_docs_count(docs);
+    reset_if_stale(index);
+    if (index->epoch != matches->epoch)
+        reset(index);
+    index->epoch = matches->epoch;
+    if (!index->indexed_docs && !(index->indexed_docs = fc_docs_create()))
+        return FC_E_NOMEM;
+
+    fc_docs_minus(docs, index->indexed_docs);
+    enum fc_err err = FC_OK;
+    uint32_t number;
+    for (uint32_t from = 0; err == FC_OK && fc_docs_up(docs, from, &number, 1); from = number + 1)
+        err = index_document(index, matches, number);
+    return err;
+}
+
+enum fc_err fc_name_index_update_marked(struct fc_name_index *index, struct fc_replica *replica,
+                                        enum fc_access_mark mark, uint64_t until_us,
+                                        fc_name_index_extractor *names, void *ctx)
+{
+    struct fc_query query;
+    struct fc_query_matches all;
+    struct fc_docs *docs = nullptr;
+    fc_query_init(&query);
+    enum fc_err err = fc_query_matches_open(replica, &query, &all);
+    if (err != FC_OK)
+        return err;
+    err = fc_marked_find(&all, mark, &docs);
+    if (err == FC_OK) {
+        begin_update(index, replica, until_us, names, ctx);
+        err = index_new_documents(index, &all, docs);
+        end_update(index);
+    }
+    fc_docs_destroy(docs);
+    fc_query_matches_close(&all);
     return err;
 }
 

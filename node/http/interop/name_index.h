@@ -10,6 +10,7 @@
 #define FC_NODE_HTTP_INTEROP_NAME_INDEX_H
 
 #include "store/core/replica/replica.h"
+#include "store/index/analyser/access_marks.h"
 #include "store/util/crypto.h"
 
 /* The most names that the index holds; further ones are ignored. Each takes at most 40 bytes of
@@ -37,6 +38,12 @@ enum fc_err fc_name_index_add(struct fc_name_index *index, uint64_t name,
  * Returns FC_E_AGAIN if more remain, FC_E_NOMEM, or the store's errors. */
 enum fc_err fc_name_index_update(struct fc_name_index *index, struct fc_replica *replica,
                                  uint64_t until_us, fc_name_index_extractor *names, void *ctx);
+
+/* The same, but reads only the visible entries that have a mark in the search index, and can also
+ * return the errors of a search. An index is always updated by the same one of these functions. */
+enum fc_err fc_name_index_update_marked(struct fc_name_index *index, struct fc_replica *replica,
+                                        enum fc_access_mark mark, uint64_t until_us,
+                                        fc_name_index_extractor *names, void *ctx);
 
 /* An entry that had a name at some time; the caller must verify it. */
 struct fc_name_index_candidate {
