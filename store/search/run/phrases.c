@@ -5,6 +5,7 @@
 
 #include "store/index/analyser/quantity_terms.h"
 #include "store/search/read/places.h"
+#include "store/search/run/inherited_phrases.h"
 #include "store/search/run/phrase_text.h"
 #include "store/search/run/priv.h"
 #include "store/search/run/subset.h"
@@ -226,27 +227,58 @@ static void merge_cached(struct fc_phrase_checks *checks, struct fc_span key,
     pthread_mutex_unlock(&checks->mutex);
 }
 
+/* Learning that a size does not inherit a phrase costs two more parses, so a slice soon stops
+ * trying. */
+enum { INHERITANCE_TRIES = 4 };
+
+/* `doc` has just been read, and has the phrase. Settles those of `docs` that inherit it alike. */
+static enum fc_err settle_other_sizes(struct fc_search_run *run, const struct fc_phrase *phrase,
+                                      uint32_t doc, struct fc_docs *docs,
+                                      struct fc_docs *sets[FC_TIERS], unsigned *tries_left)
+{
+    if (*tries_left == 0 || !fc_inherited_phrase_is_possible(&run->phrase_text))
+        return FC_OK;
+    struct fc_docs *sizes = fc_docs_create();
+    if (!sizes)
+        return FC_E_NOMEM;
+    const enum fc_err err = fc_inherited_phrase_spread(run, phrase, doc, docs, sizes);
+    if (fc_docs_count(sizes) == 0)
+        (*tries_left)--;
+    fc_docs_minus(docs, sizes);
+    fc_docs_or(sets[CHECKED], sizes);
+    fc_docs_or(sets[MATCHING], sizes);
+    fc_docs_destroy(sizes);
+    return err;
+}
+
 /* Checks those of `docs` that are not in `sets` yet, and adds them. Empties `docs`, or returns
  * FC_E_AGAIN when the slice's budget is used up. */
 static enum fc_err check_within_slice(struct fc_search_run *run, const struct fc_phrase *phrase,
                                       struct fc_docs *docs, struct fc_docs *sets[FC_TIERS])
 {
     uint32_t list[PREFETCHED_DOCS];
+    unsigned tries_left = INHERITANCE_TRIES;
     fc_docs_minus(docs, sets[CHECKED]);
     for (size_t count; (count = fc_docs_up(docs, 0, list, PREFETCHED_DOCS)) > 0;) {
         fc_run_prefetch_docs(run, list, count, true); /* true: with their contents */
         for (size_t i = 0; i < count; i++) {
             bool occurs = false;
-            const enum fc_err err = run->slice->bytes_left > 0
-                                        ? fc_phrase_occurs(run, phrase, list[i], &occurs)
-                                        : FC_E_AGAIN;
+            if (!fc_docs_has(docs, list[i]))
+                continue; /* settled with another size of its service */
+            if (run->slice->bytes_left <= 0)
+                return FC_E_AGAIN;
+            enum fc_err err = fc_phrase_occurs(run, phrase, list[i], &occurs);
             if (err != FC_OK)
                 return err;
             run->slice->bytes_left -= SLICE_DOC_COST_BYTES + (int64_t)run->phrase_text.plain.len;
             fc_docs_remove(docs, list[i]);
             fc_docs_add(sets[CHECKED], list[i]);
-            if (occurs)
-                fc_docs_add(sets[MATCHING], list[i]);
+            if (!occurs)
+                continue;
+            fc_docs_add(sets[MATCHING], list[i]);
+            err = settle_other_sizes(run, phrase, list[i], docs, sets, &tries_left);
+            if (err != FC_OK)
+                return err;
         }
     }
     return FC_OK;
