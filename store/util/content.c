@@ -228,8 +228,6 @@ enum fc_err fc_block_unpack(struct fc_codec *codec, struct fc_span block, size_t
 
 enum fc_err fc_zstd_pack(struct fc_codec *codec, struct fc_span plain, struct fc_buf *out)
 {
-    if (plain.len > FC_FRAME_BYTES_MAX)
-        return FC_E_BOUND;
     enum fc_err err = ready_block_pack(codec);
     size_t start = out->len, room = ZSTD_compressBound(plain.len);
     uint8_t *frame = err == FC_OK ? fc_buf_extend(out, room) : NULL;

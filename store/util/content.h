@@ -32,7 +32,7 @@ void fc_block_keep(struct fc_span plain, struct fc_buf *out); /* of what is pack
 enum fc_err fc_block_unpack(struct fc_codec *codec, struct fc_span block,
                             size_t len_max, struct fc_buf *out);
 /* Appends `plain` as an ordinary zstd frame (RFC 8878), for those who do not know our frames. Fast
- * level. FC_E_BOUND above FC_FRAME_BYTES_MAX; FC_E_NOMEM. */
+ * level, any size. FC_E_NOMEM. */
 enum fc_err fc_zstd_pack(struct fc_codec *codec, struct fc_span plain,
                          struct fc_buf *out);
 
