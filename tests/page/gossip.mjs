@@ -93,6 +93,28 @@ export async function changesInWords() {
   await close();
 }
 
+/* The node names three operations. Changes takes the others from the signed bytes, and a participant's page asks. */
+export async function longChanges() {
+  const file = path.join(scratch, "gossip-long.ndjson");
+  writeFileSync(file, Array.from({ length: 10 }, (_, i) => `${JSON.stringify({ "@id": keyOf(`long-${i}`) })}\n`).join(""));
+  const { page, close } = await openChanges();
+  fc("fr", "publish", file, "--quiet");
+  const unfold = async (row) => {
+    await row.getByText("7 more").click();
+    await row.locator(".ops li").nth(9).waitFor();
+    assert.equal(await row.locator(".ops li").count(), 10);
+  };
+  const change = page.locator(".change", { hasText: "7 more" }).first();
+  await unfold(change);
+  assert.equal(await change.locator(".check .badge").innerText(), "Checked");
+
+  const history = page.waitForResponse(/\/history/);
+  await change.getByRole("link", { name: "Hub Loire SAS" }).click();
+  ok((await (await history).json()).heads.every((head) => !head.ops || head.ops.length <= 3), "the page asks for every operation");
+  await unfold(page.locator("[aria-labelledby=history] ol > li", { hasText: "7 more" }).first());
+  await close();
+}
+
 export async function pulses() {
   for (const reducedMotion of ["no-preference", "reduce"]) {
     const { page, close } = await openChanges("/federation", { reducedMotion });

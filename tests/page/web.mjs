@@ -11,7 +11,7 @@ import { buying } from "./buying.mjs";
 import { datasetPage, datasets, frame, inWords, reuse, smallScreens } from "./datasets.mjs";
 import { copies, directions, entryAndProof, offers, proofFiles, signatures, states } from "./entries.mjs";
 import { contested, frozen, manyNodes } from "./feeds.mjs";
-import { changesInWords, earlierChanges, hiddenTitles, homeLine, keyHash, largeMap, pulses } from "./gossip.mjs";
+import { changesInWords, earlierChanges, hiddenTitles, homeLine, keyHash, largeMap, longChanges, pulses } from "./gossip.mjs";
 import { home } from "./home.mjs";
 import { likeness } from "./likeness.mjs";
 import { compared, heard, inForcedColours, onPaper } from "./otherwise.mjs";
@@ -377,7 +377,7 @@ const parts = {
   table: [denseTable],
   sentences: [sentences],
   home: [home],
-  gossip: [manyNodes, homeLine, largeMap, changesInWords, pulses, hiddenTitles, earlierChanges],
+  gossip: [manyNodes, homeLine, largeMap, changesInWords, pulses, hiddenTitles, earlierChanges, longChanges],
   feeds: [contested, frozen, proxied, removedSigner],
   changes: [changes],
 };

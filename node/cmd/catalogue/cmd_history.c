@@ -32,7 +32,7 @@ static enum fc_err print_json(const struct fc_record *record, const struct fc_he
                               struct fc_ops *ops)
 {
     struct fc_json *json = fc_json_create();
-    fc_show_head_json(json, NULL, record, head, ops);
+    fc_show_head_json(json, NULL, record, head, ops, FC_SHOW_ALL_OPS);
     return fc_cli_print_json_line(json);
 }
 

@@ -216,11 +216,32 @@ static void write_op(struct fc_json *json, const struct fc_op *op)
     fc_json_end(json);
 }
 
+static void write_ops(struct fc_json *json, struct fc_ops *ops, uint64_t ops_max)
+{
+    uint64_t puts = 0, statuses = 0, deletes = 0;
+    struct fc_op op;
+    fc_json_array(json, "ops");
+    for (uint64_t i = 0; fc_ops_next(ops, &op); i++) {
+        if (i < ops_max)
+            write_op(json, &op);
+        puts += op.kind == FC_OP_PUT;
+        statuses += op.kind == FC_OP_STATUS;
+        deletes += op.kind == FC_OP_DELETE;
+    }
+    fc_json_end(json);
+    if (ops_max == FC_SHOW_ALL_OPS)
+        return;
+    fc_json_object(json, "op_counts");
+    fc_json_uint(json, "put", puts);
+    fc_json_uint(json, "status", statuses);
+    fc_json_uint(json, "delete", deletes);
+    fc_json_end(json);
+}
+
 void fc_show_head_json(struct fc_json *json, const char *key, const struct fc_record *record,
-                       const struct fc_head *head, struct fc_ops *ops)
+                       const struct fc_head *head, struct fc_ops *ops, uint64_t ops_max)
 {
     char version[FC_VERSION_TEXT_BYTES];
-    struct fc_op op;
     fc_json_object(json, key);
     fc_json_text(json, "version", fc_version_text(head->version, version));
     fc_json_time(json, "signed", head->time_ms);
@@ -230,11 +251,7 @@ void fc_show_head_json(struct fc_json *json, const char *key, const struct fc_re
     fc_json_uint(json, "entries", head->entries);
     fc_json_uint(json, "bytes", head->bytes);
     if (ops) {
-        fc_json_array(json, "ops");
-        while (fc_ops_next(ops, &op)) {
-            write_op(json, &op);
-        }
-        fc_json_end(json);
+        write_ops(json, ops, ops_max);
     } else {
         fc_json_null(json, "ops");
     }

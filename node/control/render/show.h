@@ -39,7 +39,9 @@ char *fc_show_participant_state(const struct fc_show_participant *participant, u
 const char *fc_show_op(enum fc_op_kind kind);
 /* `ops` NULL: they are not held. */
 void fc_show_head_json(struct fc_json *json, const char *key, const struct fc_record *record,
-                       const struct fc_head *head, struct fc_ops *ops);
+                       const struct fc_head *head, struct fc_ops *ops, uint64_t ops_max);
+/* As `ops_max`: all operations. Any other limit adds the member "op_counts", which counts all. */
+#define FC_SHOW_ALL_OPS UINT64_MAX
 
 /* The answer to "in sync?": "in sync", "catching up", "no peers", "not a member", "not running". */
 const char *fc_show_sync(const struct fc_message_status *status);

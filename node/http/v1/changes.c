@@ -31,7 +31,7 @@ enum { PAGE_ISSUERS_MAX = 4000 };    /* compared for its decisions, likewise */
 /* One reader of the log. */
 struct following {
     struct fc_arrival_mark at; /* the last that was told */
-    uint64_t limit;
+    uint64_t limit, ops_max;
     bool as_signed; /* every head, and the bytes that were signed */
     bool waited;    /* long poll: this is the second look */
     bool names_now; /* a stream from now on: its client has no id yet to come back with */
@@ -44,7 +44,7 @@ struct page {
     struct fc_board *board;
     struct fc_json *json;
     struct fc_buf *stream; /* each change is an event there; NULL: an item of an open array */
-    uint64_t left;
+    uint64_t left, ops_max;
     size_t signed_bytes;
     struct fc_classifier classifier;
     uint32_t signatures_checked, issuers_compared;
@@ -110,7 +110,7 @@ static void head_json(struct page *page, const struct fc_arrival *arrival, struc
     bool known = (err == FC_OK || err == FC_E_AGAIN) && bytes.len > 0 && !bytes.failed &&
                  fc_ops_init(&ops, fc_buf_span(&bytes)) == FC_OK;
     fc_json_hash(page->json, "participant", &arrival->subject);
-    fc_show_head_json(page->json, "feed", &record, &head, known ? &ops : NULL);
+    fc_show_head_json(page->json, "feed", &record, &head, known ? &ops : NULL, page->ops_max);
     delivery_json(page, arrival, head.time_ms);
     fc_buf_finish(&bytes);
 }
@@ -273,6 +273,7 @@ static void reply_page(struct fc_http_call *call, struct fc_replica *replica,
     struct page page = {.replica = replica,
                         .json = fc_json_create(),
                         .left = following->limit,
+                        .ops_max = following->ops_max,
                         .at = following->at,
                         .as_signed = following->as_signed};
     fc_json_object(page.json, NULL);
@@ -344,6 +345,7 @@ static void produce(struct fc_http_call *call, struct fc_buf *out)
                         .json = fc_json_create(),
                         .stream = out,
                         .left = STREAM_PAGE,
+                        .ops_max = following->ops_max,
                         .at = following->at,
                         .as_signed = following->as_signed};
     enum fc_err err = add_changes(call, &page);
@@ -387,10 +389,12 @@ static void get_changes(struct fc_http_call *call)
         return;
     }
     following->limit = FC_API_PAGE_DEFAULT;
+    following->ops_max = FC_SHOW_ALL_OPS;
     struct fc_replica *replica = fc_http_replica(call);
     bool stream = !fc_http_is_head(call) && accepts_stream(call);
     if (!replica || !fc_http_query_uint(call, "wait", WAIT_SECONDS_MAX, &wait_s) ||
         !fc_http_query_bool(call, "signed", &following->as_signed) ||
+        !fc_http_query_uint(call, "ops", FC_OPS_MAX, &following->ops_max) ||
         !fc_http_query_count(call, "limit", FC_API_PAGE_MAX, &following->limit) ||
         !begin(call, replica, stream, following)) {
         return;

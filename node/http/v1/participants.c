@@ -184,7 +184,7 @@ enum { HISTORY_OPS_BYTES_MAX = 2 * 1024 * 1024 };
 
 struct heads {
     struct fc_json *json;
-    uint64_t left, ops_bytes;
+    uint64_t left, ops_bytes, ops_max;
     fc_version last;
     bool more;
 };
@@ -206,7 +206,7 @@ static enum fc_err add_head(void *ctx, struct fc_span head_record, struct fc_spa
     heads->ops_bytes += ops_bytes.len;
     heads->last = head.version;
     bool known = ops_bytes.data && fc_ops_init(&ops, ops_bytes) == FC_OK;
-    fc_show_head_json(heads->json, NULL, &record, &head, known ? &ops : NULL);
+    fc_show_head_json(heads->json, NULL, &record, &head, known ? &ops : NULL, heads->ops_max);
     return FC_OK;
 }
 
@@ -235,11 +235,12 @@ static void get_history(struct fc_http_call *call)
     struct fc_hash id;
     struct fc_span text;
     struct fc_message_participant participant;
-    struct heads heads = {.left = 20};
+    struct heads heads = {.left = 20, .ops_max = FC_SHOW_ALL_OPS};
     fc_version below = 0;
     char version[FC_VERSION_TEXT_BYTES];
     struct fc_replica *replica = fc_http_replica(call);
     if (!replica || !fc_api_participant(call, replica, &id, &participant) ||
+        !fc_http_query_uint(call, "ops", FC_OPS_MAX, &heads.ops_max) ||
         !fc_http_query_count(call, "limit", FC_HEADS_KEPT, &heads.left)) {
         return;
     }

@@ -1,6 +1,7 @@
 /* A list of the changes that reach this node, newest first, which follows them as they arrive. */
 import { get, participantNames } from "./api.js";
 import { h, icon, kept, replace, say, root } from "./dom.js";
+import { FIRST_OPS, SHOWN, withAllOps } from "./change_ops.js";
 import { changeWords } from "./change_text.js";
 import { Checking } from "./checking.js";
 import { decisionView } from "./decision_view.js";
@@ -193,7 +194,7 @@ export class Changes {
     /** @type {{ changes: Change[], cursor: string, more: boolean }} */
     let page = { changes: [], cursor: cursorBefore(last, 1), more: true };
     while (page.more) {
-      page = await get("/v1/changes", { query: [["after", page.cursor]], signal: this.signal });
+      page = await get("/v1/changes", { query: [["after", page.cursor], ["ops", "0"]], signal: this.signal });
       for (const { record, decision } of page.changes) {
         const line = lines.find((it) => it.dataset.decision === record);
         if (!line || !decision) continue;
@@ -235,7 +236,7 @@ export class Changes {
 
   /** @param {MessageEvent} event */
   take(event) {
-    const change = this.received(JSON.parse(event.data), /** @type {Checking} */ (this.checking));
+    const change = this.received(withAllOps(JSON.parse(event.data)), /** @type {Checking} */ (this.checking));
     this.cursor = change.cursor;
     if (!this.paused) {
       this.add(change);
@@ -248,7 +249,7 @@ export class Changes {
 
   follow() {
     if (this.signal.aborted) return;
-    const stream = this.stream = new EventSource(`${root}/v1/changes?signed=1&after=${encodeURIComponent(this.cursor)}`);
+    const stream = this.stream = new EventSource(`${root}/v1/changes?signed=1&after=${encodeURIComponent(this.cursor)}&ops=${SHOWN}`);
     stream.addEventListener("open", () => this.tell(this.paused ? "paused" : "live", this.paused ? "warn" : "good"));
     stream.addEventListener("change", (event) => this.take(event));
     stream.addEventListener("reset", (event) => { this.cursor = JSON.parse(event.data).cursor; });
@@ -278,8 +279,8 @@ export class Changes {
     const changes = [];
     for (let after = `${this.cursor.split(".")[0]}.${from}`; ;) {
       /** @type {{ changes: Change[], cursor: string, more: boolean }} */
-      const page = await get("/v1/changes", { query: [["signed", "1"], ["after", after], ["limit", String(to - from)]], signal: this.signal });
-      changes.push(...page.changes.filter((it) => indexOf(it.cursor) <= to));
+      const page = await get("/v1/changes", { query: [["signed", "1"], ["after", after], ["limit", String(to - from)], FIRST_OPS], signal: this.signal });
+      changes.push(...page.changes.filter((it) => indexOf(it.cursor) <= to).map(withAllOps));
       if (!page.more || indexOf(page.cursor) >= to) return changes;
       after = page.cursor;
     }

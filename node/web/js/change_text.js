@@ -1,21 +1,22 @@
 /* What a change says, in words. */
 import { entryLink } from "./api.js";
 import { cardCost } from "./card_facts.js";
+import { fetchOps, opCounts, opTotal, SHOWN } from "./change_ops.js";
 import { findTitles } from "./change_titles.js";
 import { h } from "./dom.js";
 import { list, rich, t } from "./i18n.js";
 import { toHex } from "./proof/bytes.js";
 import { hash } from "./proof/crypto.js";
-import { restrictedLabel, stateBadges } from "./states.js";
+import { fault, restrictedLabel, stateBadges } from "./states.js";
 
-const SHOWN = 3, MORE = 20;
+const MORE = 20;
 
 const keyHash = (key) => toHex(hash("fedcat.key.1", new TextEncoder().encode(key)));
 
 /* "3 put, 1 deleted". */
-export function changeSummary(ops) {
-  if (ops.length === 0) return t("change.heartbeat");
-  const kinds = ["put", "status", "delete"].map((kind) => [kind, ops.filter((it) => it.op === kind).length]).filter(([, n]) => n > 0);
+function changeSummary(head) {
+  const kinds = opCounts(head).filter(([, n]) => n > 0);
+  if (kinds.length === 0) return t("change.heartbeat");
   return list(kinds.map(([kind, n]) => t(`change.${kind}`, { n })));
 }
 
@@ -37,19 +38,29 @@ function line(op, context) {
     op.op === "delete" ? h("s", { class: "hash muted" }, op.key) : entry(op, context), facts(op, context));
 }
 
-/* The first few operations, and the others on request. `hits` has the titles of the first few. */
-export function changeOps(ops, participant, version, hits = new Map()) {
-  const first = ops.slice(0, SHOWN), rest = ops.slice(SHOWN);
-  const unfold = async ({ currentTarget }) => {
-    const place = currentTarget.querySelector("ul");
-    if (place.firstChild) return;
-    const show = (found) => place.replaceChildren(...rest.map((op) => line(op, { participant, version, hits: found })));
-    show(new Map());
-    show(await findTitles(participant, rest.slice(0, MORE)));
-  };
-  return h("div", { class: "small stack" }, h("p", {}, changeSummary(ops)),
+/* Fills a list with the operations after the first few, which the head may lack. */
+async function showRest(place, head, context) {
+  const ops = head.ops.length < opTotal(head) ? await fetchOps(context.participant, head.version) : head.ops;
+  if (!ops) {
+    place.replaceChildren(h("li", { class: "muted" }, t("change.not_held")));
+    return;
+  }
+  const rest = ops.slice(SHOWN);
+  const show = (hits) => place.replaceChildren(...rest.map((op) => line(op, { ...context, hits })));
+  show(new Map());
+  show(await findTitles(context.participant, rest.slice(0, MORE)));
+}
+
+/* A head's first few operations, and the others on request. `hits` has the titles of the first few. */
+export function changeOps(head, participant, version, hits = new Map()) {
+  const first = head.ops.slice(0, SHOWN), restCount = opTotal(head) - first.length;
+  const place = h("ul", { class: "ops" });
+  const load = () => showRest(place, head, { participant, version })
+    .catch((problem) => place.replaceChildren(h("li", {}, fault(problem, load))));
+  const unfold = () => place.firstChild || load();
+  return h("div", { class: "small stack" }, h("p", {}, changeSummary(head)),
     first.length > 0 && h("ul", { class: "ops" }, first.map((op) => line(op, { participant, version, hits }))),
-    rest.length > 0 && h("details", { on: { toggle: unfold } }, h("summary", {}, t("change.rest", { n: rest.length })), h("ul", { class: "ops" })));
+    restCount > 0 && h("details", { on: { toggle: unfold } }, h("summary", {}, t("change.rest", { n: restCount })), place));
 }
 
 /* A row of a register is named "SCHEME: SERVICE". */
@@ -64,7 +75,7 @@ export async function changeWords({ participant, feed }, name, signal) {
   const who = h("a", { href: `/participants/${participant}` }, h("bdi", {}, name)), ops = feed?.ops;
   if (!ops) return { title: [who], body: h("p", { class: "small muted" }, t("change.not_held")) };
   const context = { participant, version: feed.version, hits: await findTitles(participant, ops.slice(0, SHOWN), signal) }, [op] = ops;
-  if (ops.length !== 1 || op.op !== "put") return { title: [who], body: changeOps(ops, participant, feed.version, context.hits) };
+  if (ops.length !== 1 || op.op !== "put") return { title: [who], body: changeOps(feed, participant, feed.version, context.hits) };
   const withdrawn = withdrawal(op, context);
   if (withdrawn) return { title: rich("change.withdrew", { who, name: entry(op, context, withdrawn.name), scheme: h("bdi", {}, withdrawn.scheme) }), tone: "ended" };
   return { title: rich("change.published", { who, name: entry(op, context) }), body: h("div", { class: "row small" }, facts(op, context)) };

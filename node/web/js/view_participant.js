@@ -2,6 +2,7 @@
 import { absence } from "./absence.js";
 import { entryLink, get, WITH_ROWS } from "./api.js";
 import { arrows, h, replace } from "./dom.js";
+import { FIRST_OPS } from "./change_ops.js";
 import { changeOps } from "./change_text.js";
 import { inLanguage, providerLink } from "./facts_text.js";
 import { ago, bytes as size, country, date, number, t, time } from "./i18n.js";
@@ -45,11 +46,11 @@ function entries(path, { blocks }, signal) {
 }
 
 const head = (it, participant) => h("li", {}, h("div", { class: "row" }, h("strong", { class: "number" }, it.version), h("time", { datetime: it.signed, class: "muted small" }, time(it.signed))),
-  it.ops ? changeOps(it.ops, participant) : h("p", { class: "small muted" }, t("change.not_held")));
+  it.ops ? changeOps(it, participant) : h("p", { class: "small muted" }, t("change.not_held")));
 
 export async function open({ place, signal, parts: [id] }) {
   const path = `/v1/participants/${id}`;
-  const [it, history, report] = await Promise.all([get(path, { signal, query: [WITH_ROWS] }), get(`${path}/history`, { signal }), get(`${path}/violations`, { signal }).catch(() => undefined)]);
+  const [it, history, report] = await Promise.all([get(path, { signal, query: [WITH_ROWS] }), get(`${path}/history`, { signal, query: [FIRST_OPS] }), get(`${path}/violations`, { signal }).catch(() => undefined)]);
   const listed = entries(path, it, signal), mark = imposedMark(it);
   await listed.ready;
   replace(place, h("div", { class: "stack loose" },
