@@ -7,6 +7,7 @@
 #include "node/control/cli/signature.h"
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
+#include "node/control/rpc/entry_filter.h"
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
 #include "store/core/record/part.h"
@@ -45,16 +46,11 @@ struct listing {
     struct fc_cli *cli;
     struct fc_client *client;
     const struct input *input;
+    struct fc_entry_filter filter;
     struct fc_roots *roots;
     bool has_parts; /* the current feed */
     int version_width;
 };
-
-static bool wanted(const struct input *input, const struct fc_message_entry *entry)
-{
-    return (!input->status || input->status == entry->entry.status) &&
-           (!input->prefix || fc_span_begins(entry->entry.key, fc_span_str(input->prefix)));
-}
 
 static enum fc_err print_entry(struct listing *listing, const struct fc_message_entry *entry,
                                const struct fc_files *files)
@@ -104,8 +100,6 @@ static enum fc_err show_entry(void *ctx, const struct fc_message_entry *listed)
     const struct fc_message_entry *entry = &marked;
     struct fc_buf content = {0};
     struct fc_offer_extras extras = {0};
-    if (!wanted(listing->input, entry))
-        return FC_OK;
     enum fc_err err = fc_client_mark_lifted(listing->client, &marked);
     if (err != FC_OK)
         return err;
@@ -135,6 +129,14 @@ static enum fc_err show_unless_part(void *ctx, const struct fc_message_entry *en
     return FC_OK;
 }
 
+static enum fc_err show_stray(void *ctx, const struct fc_message_entry *entry)
+{
+    struct listing *listing = ctx;
+    if (!fc_entry_filter_matches(&listing->filter, &entry->entry))
+        return FC_OK;
+    return show_entry(listing, entry);
+}
+
 static enum fc_err show_feed(void *ctx, const struct fc_message_participant *message)
 {
     struct listing *listing = ctx;
@@ -156,9 +158,10 @@ static enum fc_err show_feed(void *ctx, const struct fc_message_participant *mes
     }
     listing->has_parts = false;
     listing->version_width = fc_version_column_width(0, message->feed.version);
-    enum fc_err err = fc_client_entries_all(listing->client, &id, show_unless_part, listing);
+    enum fc_err err = fc_client_entries_filtered(listing->client, &id, &listing->filter,
+                                                 show_unless_part, listing);
     if (err == FC_OK && listing->has_parts)
-        err = fc_client_strays(listing->client, &id, show_entry, listing);
+        err = fc_client_strays(listing->client, &id, show_stray, listing);
     return err;
 }
 
@@ -168,6 +171,8 @@ static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *fro
     struct listing listing = {.cli = cli, .client = client, .input = input};
     struct fc_hash id;
     enum fc_err err;
+    listing.filter.status = input->status;
+    listing.filter.prefix = fc_span_str(input->prefix ? input->prefix : "");
     if (fc_client_read_as(cli, client, input->reader) != FC_OK)
         return cli->status;
     if (input->participant &&

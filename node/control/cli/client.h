@@ -119,7 +119,14 @@ enum fc_err fc_client_participants(
 enum fc_err fc_client_entries_all(
     struct fc_client *client, const struct fc_hash *participant,
     enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry), void *ctx);
-/* The same without restricted offers, groups and reading keys (store/core/record/restricted.h),
+/* Those of them that the filter passes, and every part, by which the caller knows that there may be
+ * strays. */
+struct fc_entry_filter;
+enum fc_err fc_client_entries_filtered(
+    struct fc_client *client, const struct fc_hash *participant,
+    const struct fc_entry_filter *filter,
+    enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry), void *ctx);
+/* Every entry without restricted offers, groups and reading keys (store/core/record/restricted.h),
  * which exports must not contain and imports must not delete. */
 enum fc_err fc_client_entries(
     struct fc_client *client, const struct fc_hash *participant,

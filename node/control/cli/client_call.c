@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "node/control/cli/client.h"
+#include "node/control/rpc/entry_filter.h"
 #include "store/core/record/restricted.h"
 
 enum { PAGE_ITEMS = 1000 };
@@ -152,6 +153,7 @@ static enum fc_err copy_page(struct fc_unpack *in, struct fc_buf *page)
 struct list {
     enum fc_verb verb;
     const struct fc_hash *participant; /* of entries */
+    const struct fc_entry_filter *filter; /* of entries; may be NULL */
     struct fc_hash last;
     struct fc_span cursor;   /* of strays; packed, and borrowed from the last page */
     uint64_t after;          /* of records */
@@ -167,7 +169,8 @@ struct list {
 
 static void put_place(const struct list *list, struct fc_buf *arguments)
 {
-    fc_pack_array(arguments, list->verb == FC_VERB_PARTICIPANTS ? 2 : 3);
+    const uint32_t count = list->verb == FC_VERB_PARTICIPANTS ? 2 : 3;
+    fc_pack_array(arguments, list->filter ? count + 1 : count);
     if (list->participant) {
         fc_message_put_hash(arguments, list->participant);
     }
@@ -182,6 +185,8 @@ static void put_place(const struct list *list, struct fc_buf *arguments)
     if (list->verb == FC_VERB_RECORDS) {
         fc_pack_uint(arguments, UINT32_MAX); /* of every type */
     }
+    if (list->filter)
+        fc_entry_filter_pack(list->filter, arguments);
 }
 
 /* A page of strays may be empty although more follow, so the node says where it stopped. */
@@ -285,8 +290,17 @@ enum fc_err fc_client_entries_all(struct fc_client *client, const struct fc_hash
                                                       const struct fc_message_entry *entry),
                                   void *ctx)
 {
+    return fc_client_entries_filtered(client, participant, nullptr, each, ctx);
+}
+
+enum fc_err fc_client_entries_filtered(
+    struct fc_client *client, const struct fc_hash *participant,
+    const struct fc_entry_filter *filter,
+    enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry), void *ctx)
+{
     struct list list = {.verb = FC_VERB_LIST,
                         .participant = participant,
+                        .filter = filter,
                         .take = take_entry,
                         .each.entry = each,
                         .ctx = ctx};

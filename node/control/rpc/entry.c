@@ -3,6 +3,7 @@
 #include <ctype.h>
 
 #include "node/control/rpc/call.h"
+#include "node/control/rpc/entry_filter.h"
 #include "node/control/rpc/withheld.h"
 #include "store/core/proof/proof.h"
 #include "store/derived/changelog/precedence.h"
@@ -10,6 +11,7 @@
 struct listing {
     struct fc_page page;
     struct fc_hash participant;
+    struct fc_entry_filter filter;
 };
 
 static void put_entry(struct fc_call *call, const struct fc_hash *participant,
@@ -26,6 +28,8 @@ static void put_entry(struct fc_call *call, const struct fc_hash *participant,
 static enum fc_err list_entry(void *ctx, const struct fc_entry *entry)
 {
     struct listing *listing = ctx;
+    if (!fc_entry_filter_sends(&listing->filter, entry))
+        return FC_OK;
     if (!fc_page_room(&listing->page)) {
         return FC_E_AGAIN;
     }
@@ -41,6 +45,7 @@ enum fc_err fc_service_list(struct fc_call *call)
     listing.participant = fc_message_get_hash(&call->in);
     bool resumed = fc_message_get_hash_or_nil(&call->in, &after);
     listing.page.max = (uint32_t)fc_unpack_uint(&call->in, UINT16_MAX);
+    listing.filter = fc_entry_filter_unpack(&call->in);
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK) {
         err = fc_replica_entries_all(call->replica, &listing.participant, resumed ? &after : NULL,

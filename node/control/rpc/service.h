@@ -44,8 +44,8 @@ enum {
                                                    more] */                                        \
     X(PARTICIPANT, participant, 5, false)       /* [id] -> PARTICIPANT */                          \
     X(BY_FEED_KEY, by_feed_key, 6, false)       /* [feed key] -> PARTICIPANT */                    \
-    X(LIST, list, 7, false)                     /* [participant, after H(key) or nil, max] ->      \
-                                                   [[ENTRY...], more] */                           \
+    X(LIST, list, 7, false)                     /* [participant, after H(key) or nil, max] and     \
+                                                   maybe a FILTER -> [[ENTRY...], more] */         \
     X(FIND, find, 8, false)                     /* [participant or nil, key] -> [ENTRY...] of      \
                                                    every feed */                                   \
     X(CONTENT, content, 9, false)               /* [participant, H(key)] -> [content] */           \

@@ -6,6 +6,7 @@
  * views. */
 
 #include "node/control/rpc/call.h"
+#include "node/control/rpc/entry_filter.h"
 #include "node/control/rpc/offers.h"
 #include "node/os/clock.h"
 #include "node/state/restricted/private_views.h"
@@ -58,6 +59,8 @@ struct next_entry {
     struct fc_hash participant, key_hash;
     size_t source;        /* the index of the source that is being read */
     struct fc_buf packed; /* the lowest entry so far; empty if there is none */
+    struct fc_entry_filter filter;
+    bool is_sent; /* the filter passes that entry */
 };
 
 /* Keeps the entry if its key hash is the lowest so far. Returns FC_E_AGAIN to stop the scan,
@@ -67,6 +70,7 @@ static enum fc_err keep_lowest(void *ctx, const struct fc_entry *entry)
     struct next_entry *next = ctx;
     if (next->packed.len == 0 || fc_hash_cmp(&entry->key_hash, &next->key_hash) < 0) {
         next->key_hash = entry->key_hash;
+        next->is_sent = fc_entry_filter_sends(&next->filter, entry);
         fc_buf_clear(&next->packed);
         put_entry(next->call, next->source, &next->participant, entry, &next->packed);
     }
@@ -93,14 +97,19 @@ static enum fc_err handle_list(struct fc_call *call)
     struct next_entry next = {.call = call, .participant = fc_message_get_hash(&call->in)};
     bool resumed = fc_message_get_hash_or_nil(&call->in, &after);
     struct fc_page page = {.call = call, .max = (uint32_t)fc_unpack_uint(&call->in, UINT16_MAX)};
+    next.filter = fc_entry_filter_unpack(&call->in);
     enum fc_err err = fc_call_ready(call);
     for (; err == FC_OK; resumed = true) {
         err = find_next(&next, resumed ? &after : nullptr);
-        if (err != FC_OK || next.packed.len == 0 || !fc_page_room(&page))
+        if (err != FC_OK || next.packed.len == 0)
+            break;
+        after = next.key_hash;
+        if (!next.is_sent)
+            continue;
+        if (!fc_page_room(&page))
             break;
         fc_buf_append(&page.items, next.packed.data, next.packed.len);
         page.count++;
-        after = next.key_hash;
     }
     fc_buf_finish(&next.packed);
     return fc_page_end(&page, err);

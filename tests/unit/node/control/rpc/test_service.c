@@ -10,6 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "node/control/rpc/entry_filter.h"
 #include "node/control/cli/bundle.h"
 #include "node/control/rpc/write_request.h"
 #include "node/state/home/author.h"
@@ -121,6 +122,22 @@ static void publishing_again_changes_nothing(void **state)
     assert_int_equal(feed.version, fc_version_make(1, 4));
 }
 
+/* How many entries the node sends for a filter. They must fit one page. */
+static uint32_t count_filtered(struct fc_test_home *home, enum fc_status status, const char *prefix)
+{
+    enum { PAGE = 100 };
+    struct fc_buf arguments = {};
+    struct fc_unpack body;
+    fc_pack_array(&arguments, 4);
+    fc_message_put_hash(&arguments, &home->party.id);
+    fc_message_put_hash_or_nil(&arguments, nullptr);
+    fc_pack_uint(&arguments, PAGE);
+    fc_entry_filter_pack(&(struct fc_entry_filter){status, fc_span_str(prefix)}, &arguments);
+    assert_int_equal(fc_test_home_call(home, FC_VERB_LIST, &arguments, &body), FC_OK);
+    fc_unpack_array(&body, 2, 2);
+    return fc_unpack_array(&body, 0, PAGE);
+}
+
 static void long_lists_come_in_pages(void **state)
 {
     struct fc_test_home *home = *state;
@@ -176,6 +193,9 @@ static void long_lists_come_in_pages(void **state)
     }
     assert_int_equal(seen, COUNT);
     assert_int_equal(pages, 3);
+    assert_int_equal(count_filtered(home, FC_STATUS_ACTIVE, "urn:entry:249"), 11);
+    assert_int_equal(count_filtered(home, 0, "urn:entry:2499"), 1);
+    assert_int_equal(count_filtered(home, FC_STATUS_ENDED, ""), 0);
     free(keys);
     free(contents);
 }
