@@ -5,11 +5,18 @@
 #include "store/util/append.h"
 #include "store/util/ascii.h"
 
+/* Returns the name of the attribute that a statement gives a value, or an empty span. */
+static struct fc_span stated_name(const struct fc_sheet_statement *link)
+{
+    if (!link->node || strcmp(link->local_name, "additionalProperty") != 0)
+        return fc_span_str("");
+    return fc_span_str(fc_sheet_property_text(link->node, " propertyID "));
+}
+
 static bool states(const struct fc_sheet_statement *link, enum fc_attribute attribute)
 {
-    return link->node && fc_sheet_has_predicate(link, " additionalProperty ") &&
-           fc_ascii_eq(fc_span_str(fc_sheet_property_text(link->node, " propertyID ")),
-                       fc_attributes[attribute].name);
+    const struct fc_span name = stated_name(link);
+    return name.len > 0 && fc_ascii_eq(name, fc_attributes[attribute].name);
 }
 
 /* Text that is not understood is shown as it is. */
@@ -34,6 +41,19 @@ const char *fc_sheet_render_attribute(struct fc_sheet_model *model, enum fc_attr
             return shown_text(model, attribute, fc_sheet_property_text(each->node, " value "),
                               fc_sheet_property_text(each->node, " unitText unitCode "));
     return "";
+}
+
+uint32_t fc_sheet_stated_attributes(const struct fc_sheet_model *model)
+{
+    static_assert(FC_ATTRIBUTES <= 32);
+    uint32_t stated = 0;
+    for (const struct fc_sheet_statement *each = model->subject->first; each; each = each->next) {
+        const struct fc_span name = stated_name(each);
+        for (unsigned i = 0; name.len > 0 && i < FC_ATTRIBUTES; i++)
+            if (fc_ascii_eq(name, fc_attributes[i].name))
+                stated |= 1U << i;
+    }
+    return stated;
 }
 
 /* Returns the text with a decimal point, or NULL after reporting that its number is ambiguous. */

@@ -298,6 +298,17 @@ static void render_field(struct renderer *renderer, const struct fc_sheet_node *
     }
 }
 
+static void render_attributes(struct renderer *renderer)
+{
+    const uint32_t stated = fc_sheet_stated_attributes(renderer->model);
+    for (unsigned i = 0; i < FC_ATTRIBUTES; i++) {
+        const char *text = "";
+        if (stated >> i & 1)
+            text = fc_sheet_render_attribute(renderer->model, (enum fc_attribute)i);
+        add_cell(renderer, FC_COL_ATTRIBUTE, fc_attributes[i].name, text);
+    }
+}
+
 /* Makes `plan`, which may be NULL, the only plan that "Other plans" leaves out. */
 static void mark_price_column(struct fc_sheet_model *model, const struct fc_sheet_statement *plan)
 {
@@ -325,9 +336,8 @@ static const struct fc_sheet_text *render_entry(struct fc_sheet_model *model,
         if (kind == FC_SHEET_SERVICE || !fc_sheet_is_service_field(field))
             render_field(&renderer, model->subject, field);
     }
-    for (unsigned i = 0; kind == FC_SHEET_SERVICE && i < FC_ATTRIBUTES; i++)
-        add_cell(&renderer, FC_COL_ATTRIBUTE, fc_attributes[i].name,
-                 fc_sheet_render_attribute(model, (enum fc_attribute)i));
+    if (kind == FC_SHEET_SERVICE)
+        render_attributes(&renderer);
     /* An API or a service without files has the format on the offer itself. */
     if (kind != FC_SHEET_DATASET && !file)
         render_field(&renderer, model->subject, FC_COL_FORMAT);

@@ -69,6 +69,27 @@ struct fc_sheet_statement fc_sheet_link_to(struct fc_sheet_node *node)
     return (struct fc_sheet_statement){.node = node, .text = "", .datatype = "", .language = ""};
 }
 
+static uint64_t filter_bit(const char *name, size_t len)
+{
+    return UINT64_C(1) << (((uint8_t)name[0] + (11 * len)) % 64);
+}
+
+void fc_sheet_set_predicate(struct fc_sheet_node *node, struct fc_sheet_statement *statement,
+                            const char *predicate)
+{
+    statement->predicate = predicate;
+    statement->local_name = fc_iri_local(predicate);
+    node->name_filter |= filter_bit(statement->local_name, strlen(statement->local_name));
+}
+
+bool fc_sheet_may_have(const struct fc_sheet_node *node, const char *names)
+{
+    for (const char *name = names + 1, *end; (end = strchr(name, ' ')); name = end + 1)
+        if (node->name_filter & filter_bit(name, (size_t)(end - name)))
+            return true;
+    return false;
+}
+
 void fc_sheet_add_statement(struct fc_sheet_model *model, struct fc_sheet_node *node,
                             const char *predicate, struct fc_sheet_statement value)
 {
@@ -76,7 +97,7 @@ void fc_sheet_add_statement(struct fc_sheet_model *model, struct fc_sheet_node *
     if (!statement || node == &model->spare)
         return;
     *statement = value;
-    statement->predicate = predicate;
+    fc_sheet_set_predicate(node, statement, predicate);
     statement->next = node->first;
     node->first = statement;
 }
@@ -120,10 +141,11 @@ struct fc_sheet_statement *fc_sheet_find_statement(struct fc_sheet_statement *fr
 const char *fc_sheet_predicate(const struct fc_sheet_node *node,
                                const struct fc_sheet_property *property)
 {
-    if (!property->aliases || fc_sheet_find_statement(node->first, property->iri))
+    if (!property->aliases || !fc_sheet_may_have(node, property->aliases) ||
+        fc_sheet_find_statement(node->first, property->iri))
         return property->iri;
     for (const struct fc_sheet_statement *each = node->first; each; each = each->next) {
-        const char *local = fc_iri_local(each->predicate);
+        const char *local = each->local_name;
         /* The aliases stand between spaces, so check that the match is a whole word. A local name
          * that is empty or starts with a space cannot be one. */
         const char *found = local[0] > ' ' ? strstr(property->aliases, local) : nullptr;
@@ -345,18 +367,25 @@ static struct fc_rdf_term term_of(const struct fc_sheet_node *node, char label[L
 
 static enum fc_err add_node_triples(struct fc_rdf *rdf, const struct fc_sheet_node *node)
 {
-    char subject_label[LABEL_BYTES], object_label[LABEL_BYTES];
-    const struct fc_rdf_term subject = term_of(node, subject_label);
-    enum fc_err err = FC_OK;
+    char label[LABEL_BYTES];
+    fc_rdf_id subject_id, predicate_id, object_id;
+    if (!node->first)
+        return FC_OK;
+    const struct fc_rdf_term subject = term_of(node, label);
+    enum fc_err err = fc_rdf_intern(rdf, &subject, &subject_id);
     for (const struct fc_sheet_statement *each = node->first; each && err == FC_OK;
          each = each->next) {
         const struct fc_rdf_term predicate = fc_rdf_iri(each->predicate);
         const struct fc_rdf_term object =
             each->node
-                ? term_of(each->node, object_label)
+                ? term_of(each->node, label)
                 : (struct fc_rdf_term){FC_RDF_LITERAL, fc_span_str(each->text),
                                        fc_span_str(each->datatype), fc_span_str(each->language)};
-        err = fc_rdf_add(rdf, &subject, &predicate, &object);
+        err = fc_rdf_intern(rdf, &predicate, &predicate_id);
+        if (err == FC_OK)
+            err = fc_rdf_intern(rdf, &object, &object_id);
+        if (err == FC_OK)
+            err = fc_rdf_add_ids(rdf, subject_id, predicate_id, object_id);
     }
     return err;
 }

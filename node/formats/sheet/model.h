@@ -11,7 +11,7 @@
 
 struct fc_sheet_statement {
     struct fc_sheet_statement *next;
-    const char *predicate;
+    const char *predicate, *local_name;     /* set them with fc_sheet_set_predicate */
     struct fc_sheet_node *node;             /* the object, or NULL if that is a literal */
     const char *text, *datatype, *language; /* of a literal; "" if it has none */
 };
@@ -21,6 +21,7 @@ struct fc_sheet_node {
     struct fc_sheet_statement *first; /* the statements that it is the subject of */
     struct fc_sheet_node *next;       /* in the list of all nodes */
     struct fc_sheet_node *queued;     /* the next node to visit during a traversal */
+    uint64_t name_filter;             /* a Bloom filter of its statements' local names */
     uint32_t number;                  /* unique; used in a blank node's label */
     uint32_t references;              /* links to it in the document as it was loaded */
     bool reached;                     /* the last traversal found it, so it is written */
@@ -83,6 +84,15 @@ struct fc_sheet_statement fc_sheet_literal(const char *text, const char *datatyp
 struct fc_sheet_statement fc_sheet_link_to(struct fc_sheet_node *node);
 void fc_sheet_add_statement(struct fc_sheet_model *model, struct fc_sheet_node *node,
                             const char *predicate, struct fc_sheet_statement value);
+
+/* Changes the predicate of one of the node's statements. */
+void fc_sheet_set_predicate(struct fc_sheet_node *node, struct fc_sheet_statement *statement,
+                            const char *predicate);
+
+/* Returns false if none of the node's predicates has a local name in `names`, a list such as
+ * " name title ". True is only likely. Most searches are for properties that a node lacks, and this
+ * spares them its statements. */
+bool fc_sheet_may_have(const struct fc_sheet_node *node, const char *names);
 
 /* Unlinks a statement. Its `next` stays valid, so a loop may remove its current statement. */
 void fc_sheet_remove_statement(struct fc_sheet_node *node,

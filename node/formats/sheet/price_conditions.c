@@ -42,7 +42,7 @@ void fc_sheet_clear_conditions(struct fc_sheet_node *node)
 {
     const struct fc_sheet_conditions conditions = fc_sheet_conditions_of(node);
     if (conditions.is_lowest)
-        find_decimal(node)->predicate = PRICE;
+        fc_sheet_set_predicate(node, find_decimal(node), PRICE);
     if (conditions.tax != FC_SHEET_TAX_UNSTATED)
         fc_sheet_remove_statement(node, fc_sheet_find_statement(node->first, TAX));
 }
@@ -58,7 +58,7 @@ void fc_sheet_set_conditions(struct fc_sheet_model *model, struct fc_sheet_node 
     amount->datatype = FC_XSD "decimal";
     amount->language = "";
     if (conditions.is_lowest)
-        amount->predicate = MIN_PRICE;
+        fc_sheet_set_predicate(node, amount, MIN_PRICE);
     if (conditions.tax == FC_SHEET_TAX_UNSTATED)
         return;
     for (const struct fc_sheet_statement *each = node->first; each; each = each->next)

@@ -5,15 +5,14 @@
 
 bool fc_sheet_has_predicate(const struct fc_sheet_statement *statement, const char *names)
 {
-    const char *local = fc_iri_local(statement->predicate);
-    const size_t len = strlen(local);
+    const char *local = statement->local_name;
     /* `names` is a list such as " name title ", and only a whole word may match. An empty local
      * name, or one that starts with a space, could match at the very start, where at[-1] is out of
      * bounds. */
     if (local[0] <= ' ')
         return false;
-    for (const char *at = strstr(names, local); at; at = strstr(at + len, local))
-        if (at[-1] == ' ' && at[len] == ' ')
+    for (const char *at = strstr(names, local); at; at = strstr(at + 1, local))
+        if (at[-1] == ' ' && at[strlen(local)] == ' ')
             return true;
     return false;
 }
@@ -30,7 +29,9 @@ const char *fc_sheet_text_of(const struct fc_sheet_statement *value)
 
 const char *fc_sheet_property_text(const struct fc_sheet_node *node, const char *names)
 {
-    const struct fc_sheet_statement *each = node ? node->first : nullptr;
+    if (!node || !fc_sheet_may_have(node, names))
+        return "";
+    const struct fc_sheet_statement *each = node->first;
     while (each && !fc_sheet_has_predicate(each, names))
         each = each->next;
     return each ? fc_sheet_text_of(each) : "";

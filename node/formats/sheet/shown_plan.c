@@ -14,9 +14,10 @@
 
 #define SCHEMA FC_SERVICE_SCHEMA
 
-/* Lists for fc_sheet_has_predicate. A cell always shows the properties in the first. Those in the
- * second are not copied to a new plan that states them itself. */
+/* Lists for fc_sheet_has_predicate. A cell always shows the properties in the first two. Those in
+ * the third are not copied to a new plan that states them itself. */
 #define PRICE_NAMES " name price minPrice valueAddedTaxIncluded unitText "
+#define PLAN_NAMES  PRICE_NAMES "priceCurrency "
 #define REPLACEABLE_NAMES                                                                          \
     " validFrom validThrough eligibleDuration maxPrice eligibleQuantity billingStart "             \
     "billingDuration "
@@ -247,7 +248,7 @@ static void read_plan(struct fc_sheet_model *model, const struct fc_sheet_node *
     if (plan->charge_count == 0)
         return;
     for (const struct fc_sheet_statement *each = node->first; each; each = each->next) {
-        const bool is_shown = fc_sheet_has_predicate(each, PRICE_NAMES "priceCurrency ") ||
+        const bool is_shown = fc_sheet_has_predicate(each, PLAN_NAMES) ||
                               (shows_conditions && take_condition(model, each, plan)) ||
                               take_fee(each, plan);
         if (new_plan && !is_shown)
@@ -266,10 +267,20 @@ void fc_sheet_plan_of(struct fc_sheet_model *model, const struct fc_sheet_node *
     read_plan(model, node, out, nullptr);
 }
 
+/* Whether the plan states anything that read_plan could take for a condition or a further charge.
+ */
+static bool has_more_than_a_price(const struct fc_sheet_node *node)
+{
+    for (const struct fc_sheet_statement *each = node->first; each; each = each->next)
+        if (strcmp(each->predicate, FC_RDF_TYPE) != 0 && !fc_sheet_has_predicate(each, PLAN_NAMES))
+            return true;
+    return false;
+}
+
 bool fc_sheet_plan_fits_columns(struct fc_sheet_model *model, const struct fc_sheet_node *node)
 {
     struct fc_sheet_plan plan;
-    if (!node || !has_sheet_form(node))
+    if (!node || !has_more_than_a_price(node) || !has_sheet_form(node))
         return true;
     read_plan(model, node, &plan, nullptr);
     return fits_columns(&plan);
