@@ -93,11 +93,12 @@ void fc_sheet_digest_entry(struct fc_sheet_model *model, const struct fc_sheet_t
 
         /* The row ends here. If the entry has several, hash this file's sum once more: a plain sum
          * over all files would stay the same if two of them exchanged values. */
-        char text[16];
-        (void)snprintf(text, sizeof text, "%" PRIx32, file_hash);
-        if (cell->row > 0 || cell->next)
+        if (cell->row > 0 || cell->next) {
+            char text[16];
+            (void)snprintf(text, sizeof text, "%" PRIx32, file_hash);
             fc_sheet_digest_add(digest, FC_SHEET_FILES_COLUMN,
                                 fc_sheet_short_hash(fc_span_str(text)));
+        }
         file_hash = 0;
     }
 }

@@ -46,6 +46,7 @@ struct fc_sheet_export {
     struct fc_sheet_slot slots[FC_SHEET_SLOTS_MAX];
     bool filled[FC_SHEET_SLOTS_MAX]; /* whether any entry has text in the slot */
     size_t slot_count;
+    size_t last_slot; /* of the cell that was rendered last */
     /* The buffered cells, each a uint16_t slot number and a NUL-terminated string. An entry's first
      * cell is its key. */
     struct fc_buf cells;
@@ -107,15 +108,24 @@ static bool has_amounts(size_t slot)
     return slot == FC_COL_PRICE || slot == FC_COL_SETUP_FEE || slot == CAP_SLOT;
 }
 
+static bool is_slot_of(const struct fc_sheet_slot *slot, const struct fc_sheet_text *cell)
+{
+    return slot->field == cell->field && strcasecmp(slot->language, cell->language) == 0;
+}
+
 /* Buffers a cell in the slot for its field and language, adding the slot if necessary. If the slots
  * are used up, the text gets no column, and an import leaves it alone. */
 static void buffer_rendered_cell(struct fc_sheet_export *export, const struct fc_sheet_text *cell)
 {
     struct fc_sheet_slot *slots = export->slots;
     size_t i = cell->field;
-    while (i < export->slot_count &&
-           (slots[i].field != cell->field || strcasecmp(slots[i].language, cell->language) != 0))
+    /* Entries list attributes and languages in the same order, so try the next added slot first. */
+    const size_t next = export->last_slot + 1;
+    if (next >= FIXED_SLOTS && next < export->slot_count && is_slot_of(&slots[next], cell))
+        i = next;
+    while (i < export->slot_count && !is_slot_of(&slots[i], cell))
         i++;
+    export->last_slot = i;
     if (i == FC_SHEET_SLOTS_MAX || strlen(cell->language) >= FC_HEADING_NOTE_BYTES)
         return;
     if (i == export->slot_count) {

@@ -50,8 +50,12 @@ void fc_sheet_token_begin(struct fc_sheet_model *model, const struct fc_sheet_te
     fc_sheet_digest_entry(model, texts, &digest);
     fc_buf_text(token, write_prefix(participant, model->subject->iri, text));
     for (size_t i = 0; i < digest.count; i++) {
-        (void)snprintf(text, sizeof text, "%04x%06" PRIx32, digest.columns[i].column,
-                       digest.columns[i].hash);
+        const uint16_t column = digest.columns[i].column;
+        const uint32_t hash = digest.columns[i].hash;
+        const uint8_t bytes[COLUMN_BYTES] = {(uint8_t)(column >> 8), (uint8_t)column,
+                                             (uint8_t)(hash >> 16), (uint8_t)(hash >> 8),
+                                             (uint8_t)hash};
+        fc_hex(bytes, sizeof bytes, text);
         fc_buf_text(token, text);
     }
 }
