@@ -13,7 +13,7 @@ static bool read_amount(struct fc_span text, struct fc_sheet_price *out)
     char digits[FC_LOCAL_BYTES];
     if (text.len >= sizeof out->amount)
         return false;
-    (void)snprintf(out->amount, sizeof out->amount, "%.*s", (int)text.len, text.data);
+    *(char *)mempcpy(out->amount, text.data, text.len) = '\0';
     return fc_local_parse_price(out->amount, false, digits, out->currency) ||
            fc_local_parse_price(out->amount, true, digits, out->currency);
 }
@@ -31,8 +31,6 @@ static bool is_unlisted_unit(const char *text)
 static bool read_amount_and_unit(const char *text, struct fc_sheet_price *out)
 {
     char unit[FC_LOCAL_BYTES];
-    if (read_amount(fc_span_str(text), out))
-        return true;
     for (size_t at = strlen(text); at-- > 1;) {
         if (text[at] != '/' && text[at] != ' ')
             continue;
@@ -71,11 +69,10 @@ static size_t count_spaces(const char *text)
     return count;
 }
 
+/* The text is shorter than FC_PRICE_TEXT_BYTES. */
 static bool read_price(struct fc_span text, struct fc_sheet_price *out)
 {
     char line[FC_PRICE_TEXT_BYTES];
-    if (text.len >= sizeof line)
-        return false;
     copy_as_line(text, line);
     if (count_spaces(line) >= PRICE_WORDS)
         return false;
@@ -83,34 +80,47 @@ static bool read_price(struct fc_span text, struct fc_sheet_price *out)
         return true;
     out->conditions.tax = fc_price_words_take_tax(line);
     out->conditions.is_lowest = fc_price_words_take_from(line);
+    if (fc_sheet_has_conditions(out->conditions) && read_amount(fc_span_str(line), out))
+        return true;
     return read_amount_and_unit(line, out);
 }
 
-/* The steps of an import ask about the same cell ten times, and in between about its bare amount,
- * which is quick to read. So each thread remembers the last price that had more than an amount. */
-static thread_local struct {
+/* The steps of an import ask about the same cell ten times, and in between about its bare amount
+ * and the published one. So each thread remembers the last few texts. */
+enum { RECENT_PRICES = 4 };
+static thread_local struct recent_price {
     char text[FC_PRICE_TEXT_BYTES];
-    size_t len; /* 0 if there is none */
-    struct fc_sheet_price price;
-} last_price;
+    size_t len; /* 0 if the slot is free */
+    bool is_price;
+    struct fc_sheet_price price; /* all zero unless it is one */
+} recent_prices[RECENT_PRICES];
+static thread_local size_t oldest_price;
+
+static const struct recent_price *recall_or_read(struct fc_span text)
+{
+    for (size_t i = 0; i < RECENT_PRICES; i++)
+        if (fc_span_eq(text, fc_span(recent_prices[i].text, recent_prices[i].len)))
+            return &recent_prices[i];
+    struct recent_price *slot = &recent_prices[oldest_price];
+    oldest_price = (oldest_price + 1) % RECENT_PRICES;
+    memcpy(slot->text, text.data, text.len);
+    slot->len = text.len;
+    slot->price = (struct fc_sheet_price){};
+    slot->is_price = read_price(text, &slot->price);
+    if (!slot->is_price)
+        slot->price = (struct fc_sheet_price){};
+    return slot;
+}
 
 bool fc_sheet_split_price(struct fc_span text, struct fc_sheet_price *out)
 {
-    if (text.len > 0 && fc_span_eq(text, fc_span(last_price.text, last_price.len))) {
-        *out = last_price.price;
-        return true;
-    }
-    *out = (struct fc_sheet_price){};
-    if (!read_price(text, out)) {
+    if (text.len == 0 || text.len >= FC_PRICE_TEXT_BYTES) {
         *out = (struct fc_sheet_price){};
         return false;
     }
-    if (strlen(out->amount) < text.len) {
-        memcpy(last_price.text, text.data, text.len);
-        last_price.len = text.len;
-        last_price.price = *out;
-    }
-    return true;
+    const struct recent_price *recent = recall_or_read(text);
+    *out = recent->price;
+    return recent->is_price;
 }
 
 static bool is_price(struct fc_span text)

@@ -134,7 +134,9 @@ static const char *read_decimal(const char *start, char decimal, struct number *
     size_t fraction = *at == decimal ? strspn(at + 1, "0123456789") : 0;
     size_t len = strlen(number->digits);
     if (fraction > 0) {
-        (void)snprintf(number->digits + len, FC_LOCAL_BYTES - len, ".%.*s", (int)fraction, at + 1);
+        /* It fits, because `digits` is as large as the text that they come from. */
+        *(char *)mempcpy(number->digits + len, at, 1 + fraction) = '\0';
+        number->digits[len] = '.';
         at += 1 + fraction;
     } else if ((*at == ',' || *at == '.') && at[1] == '-') { /* "12,-" is a round amount */
         at += 2;
@@ -229,6 +231,20 @@ bool fc_local_parse_leading_number(const char *text, bool decimal_comma, char ou
     return *rest != '.' && *rest != ',';
 }
 
+/* Reads a code of ISO 4217 from three bytes of folded text. */
+static bool read_currency_code(const char *folded, char out[4])
+{
+    char code[4];
+    if (strspn(folded, "abcdefghijklmnopqrstuvwxyz") != 3)
+        return false;
+    for (size_t i = 0; i < sizeof code; i++)
+        code[i] = (char)(folded[i] & ~0x20); /* to upper case */
+    if (!strstr(currencies, code))
+        return false;
+    memcpy(out, code, sizeof code);
+    return true;
+}
+
 bool fc_local_parse_currency(struct fc_span text, char out[4])
 {
     static const char *const symbols[][2] = {
@@ -239,23 +255,19 @@ bool fc_local_parse_currency(struct fc_span text, char out[4])
     char folded[16] = "";
     size_t len = fc_fold(text, folded, sizeof folded - 1);
     folded[len] = '\0';
+    if (len == 3 && read_currency_code(folded, out))
+        return true;
     if (is_one_of(euro, text)) {
         memcpy(out, "EUR", 4);
         return true;
     }
     for (size_t i = 0; i < sizeof symbols / sizeof symbols[0]; i++) {
-        if (strcmp(folded, symbols[i][0]) == 0) {
+        if (folded[0] == symbols[i][0][0] && strcmp(folded, symbols[i][0]) == 0) {
             memcpy(out, symbols[i][1], 4);
             return true;
         }
     }
-
-    if (len != 3 || strspn(folded, "abcdefghijklmnopqrstuvwxyz") != 3 ||
-        !strcasestr(currencies, folded))
-        return false;
-    for (size_t i = 0; i < 4; i++)
-        out[i] = (char)(folded[i] & ~0x20); /* to upper case */
-    return true;
+    return false;
 }
 
 bool fc_local_parse_price(const char *text, bool decimal_comma, char out[FC_LOCAL_BYTES],
@@ -263,10 +275,11 @@ bool fc_local_parse_price(const char *text, bool decimal_comma, char out[FC_LOCA
 {
     struct number number;
     const char *dash = strchr(text, '-');
+    const bool has_digits = strpbrk(text, "0123456789") != nullptr;
     currency[0] = '\0';
-    if (is_one_of(free_of_charge, fc_span_str(text))) {
+    if (!has_digits && is_one_of(free_of_charge, fc_span_str(text))) {
         text = "0";
-    } else if (dash && !strpbrk(text, "0123456789") && !fc_local_is_placeholder(text)) {
+    } else if (dash && !has_digits && !fc_local_is_placeholder(text)) {
         /* Excel's accounting format writes zero as "-   €". */
         (void)snprintf(out, FC_LOCAL_BYTES, "%.*s0%s", (int)(dash - text), text, dash + 1);
         text = out;
@@ -279,6 +292,6 @@ bool fc_local_parse_price(const char *text, bool decimal_comma, char out[FC_LOCA
     size_t len = strlen(number.digits);
     while (memchr(number.digits, '.', len) && strchr("0.", number.digits[len - 1]))
         len--;
-    (void)snprintf(out, FC_LOCAL_BYTES, "%.*s", (int)len, number.digits);
+    *(char *)mempcpy(out, number.digits, len) = '\0';
     return true;
 }

@@ -15,19 +15,37 @@ enum {
     BESIDE_BYTES = 24, /* of a tax phrase, on either side of its keyword */
 };
 
-bool fc_price_word_is(struct fc_span text, const char *meaning)
+/* A text as it stands in `rows`, with its bars. */
+struct key {
+    char text[PHRASE_BYTES + 3];
+};
+
+/* Returns false if the text cannot be in `rows`. */
+static bool make_key(struct fc_span text, struct key *key)
 {
-    char spaced[PHRASE_BYTES], key[PHRASE_BYTES + 3] = "|";
+    char spaced[PHRASE_BYTES];
     if (text.len == 0 || text.len >= PHRASE_BYTES || memchr(text.data, '|', text.len))
         return false;
     for (size_t i = 0; i < text.len; i++)
         spaced[i] = (char)(text.data[i] == '.' ? ' ' : text.data[i]);
-    const size_t len = fc_fold(fc_span(spaced, text.len), key + 1, PHRASE_BYTES);
-    memcpy(key + 1 + len, "|", 2);
+    key->text[0] = '|';
+    const size_t len = fc_fold(fc_span(spaced, text.len), key->text + 1, PHRASE_BYTES);
+    memcpy(key->text + 1 + len, "|", 2);
+    return true;
+}
+
+static bool key_means(const struct key *key, const char *meaning)
+{
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
         if (strcmp(rows[i].meaning, meaning) == 0)
-            return strstr(rows[i].words, key) != nullptr;
+            return strstr(rows[i].words, key->text) != nullptr;
     return false;
+}
+
+bool fc_price_word_is(struct fc_span text, const char *meaning)
+{
+    struct key key;
+    return make_key(text, &key) && key_means(&key, meaning);
 }
 
 bool fc_price_words_take_from(char text[FC_PRICE_TEXT_BYTES])
@@ -117,9 +135,9 @@ static bool find_keyword(const char *text, struct fc_word *word)
         size_t end = word->end;
         while (word->len == 1 && text[end] == '.' && fc_ascii_letter((uint8_t)text[end + 1]))
             end += 2;
-        const struct fc_span typed = fc_span(text + word->at, end - word->at);
-        if (fc_price_word_is(typed, "tax") || fc_price_word_is(typed, "net") ||
-            fc_price_word_is(typed, "gross"))
+        struct key key;
+        if (make_key(fc_span(text + word->at, end - word->at), &key) &&
+            (key_means(&key, "tax") || key_means(&key, "net") || key_means(&key, "gross")))
             return true;
     }
     return false;

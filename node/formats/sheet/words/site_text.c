@@ -108,7 +108,7 @@ static struct fc_sheet_site read_brackets(struct fc_span name, struct fc_span in
     return site_in(name, inner, !inner || inside.len > 2 || !is_state_code(inner));
 }
 
-struct fc_sheet_site fc_sheet_read_site(struct fc_span text)
+static struct fc_sheet_site parse_site(struct fc_span text)
 {
     const struct fc_sheet_site plain = {.country = fc_sheet_find_country(text)};
     if (plain.country || text.len == 0)
@@ -123,6 +123,40 @@ struct fc_sheet_site fc_sheet_read_site(struct fc_span text)
         return read_brackets(before, fc_ascii_strip(fc_span(after.data, after.len - 1)));
     /* Before a comma, an unlisted name may as well be another site: "Ashburn, Germany". */
     return site_in(before, fc_sheet_find_country(fc_ascii_strip(after)), false);
+}
+
+/* A sheet names a few sites in thousands of rows, and parsing one searches all lists of places. So
+ * each thread remembers the last results, whose towns point into the remembered text. */
+enum { RECENT_SITES = 32, RECENT_SITE_BYTES = 48 };
+static thread_local struct recent_site {
+    uint8_t text[RECENT_SITE_BYTES];
+    size_t len; /* 0 if the slot is free */
+    struct fc_sheet_site site;
+} recent_sites[RECENT_SITES];
+static thread_local size_t oldest_site;
+
+static const struct recent_site *recall_or_parse(struct fc_span text)
+{
+    for (size_t i = 0; i < RECENT_SITES; i++)
+        if (fc_span_eq(text, fc_span(recent_sites[i].text, recent_sites[i].len)))
+            return &recent_sites[i];
+    struct recent_site *slot = &recent_sites[oldest_site];
+    oldest_site = (oldest_site + 1) % RECENT_SITES;
+    memcpy(slot->text, text.data, text.len);
+    slot->len = text.len;
+    slot->site = parse_site(fc_span(slot->text, slot->len));
+    return slot;
+}
+
+struct fc_sheet_site fc_sheet_read_site(struct fc_span text)
+{
+    if (text.len == 0 || text.len > RECENT_SITE_BYTES)
+        return parse_site(text);
+    const struct recent_site *slot = recall_or_parse(text);
+    struct fc_sheet_site site = slot->site;
+    if (site.town.data)
+        site.town.data = text.data + (site.town.data - slot->text);
+    return site;
 }
 
 bool fc_sheet_names_place(struct fc_span text)
