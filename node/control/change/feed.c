@@ -21,12 +21,19 @@ enum {
     /* What a request costs, and each key in it, counted in entries of a list. */
     REQUEST_COST = 32,
     KEY_COST = 2,
+    READ_AHEAD_BYTES = 2 * 1024 * 1024,
 };
 
 /* An entry that the index does not know. */
 struct unindexed_entry {
     struct fc_hash key_hash;
     uint32_t values[FC_LOOKUPS];
+};
+
+/* An entry that was read ahead, and the place of its document in `fetched_documents`. */
+struct fetched_entry {
+    struct fc_feed_entry entry;
+    size_t at, len;
 };
 
 struct fc_plan_feed {
@@ -45,6 +52,9 @@ struct fc_plan_feed {
     bool has_list;
     struct fc_feed_entry *list;
     size_t list_count, list_cap;
+
+    struct fc_hash_map fetched; /* a struct fetched_entry for each key hash */
+    struct fc_buf fetched_documents;
 
     bool lacks_index, has_unindexed;
     struct unindexed_entry *unindexed;
@@ -144,6 +154,7 @@ void fc_plan_feed_close(struct fc_plan_feed *feed)
     free((void *)feed->groups);
     fc_hash_map_finish(&feed->coverage);
     fc_hash_map_finish(&feed->answers);
+    fc_plan_feed_end_read_ahead(feed);
     fc_spill_free(feed->list, feed->list_cap * sizeof *feed->list);
     fc_spill_free(feed->unindexed, feed->unindexed_cap * sizeof *feed->unindexed);
     free(feed);
@@ -419,6 +430,40 @@ bool fc_plan_feed_lacks(const struct fc_plan_feed *feed, const struct fc_hash *k
     return known && known->version == 0;
 }
 
+void fc_plan_feed_end_read_ahead(struct fc_plan_feed *feed)
+{
+    fc_hash_map_finish(&feed->fetched);
+    if (feed->has_restricted)
+        fc_keyfile_wipe_buf(&feed->fetched_documents);
+    else
+        fc_buf_finish(&feed->fetched_documents);
+}
+
+/* Stops the reading with FC_E_KNOWN once enough is kept. */
+static enum fc_err keep_fetched(void *ctx, size_t, const struct fc_feed_item *item)
+{
+    struct fc_plan_feed *feed = ctx;
+    struct fc_buf *documents = &feed->fetched_documents;
+    if (!item || fc_hash_map_get(&feed->fetched, span_of(&item->entry.key_hash)))
+        return FC_OK;
+    if (documents->len + item->document.len > READ_AHEAD_BYTES)
+        return FC_E_KNOWN;
+    const struct fetched_entry fetched = {item->entry, documents->len, item->document.len};
+    fc_buf_put(documents, item->document);
+    if (documents->failed)
+        return FC_E_NOMEM;
+    return fc_hash_map_add(&feed->fetched, span_of(&item->entry.key_hash), &fetched,
+                           sizeof fetched);
+}
+
+enum fc_err fc_plan_feed_read_ahead(struct fc_plan_feed *feed, const struct fc_hash *key_hashes,
+                                    size_t count)
+{
+    fc_plan_feed_end_read_ahead(feed);
+    const enum fc_err err = read_entries(feed, key_hashes, count, true, keep_fetched, feed);
+    return err == FC_E_KNOWN ? FC_OK : err;
+}
+
 struct single_read {
     struct fc_feed_entry *entry;
     struct fc_buf *document;
@@ -437,6 +482,12 @@ static enum fc_err keep_single(void *ctx, size_t, const struct fc_feed_item *ite
 enum fc_err fc_plan_feed_find(struct fc_plan_feed *feed, const struct fc_hash *key_hash,
                               struct fc_feed_entry *out, struct fc_buf *document)
 {
+    const struct fetched_entry *fetched = fc_hash_map_get(&feed->fetched, span_of(key_hash));
+    if (fetched && fetched->len > 0 && document) {
+        *out = fetched->entry;
+        fc_buf_append(document, feed->fetched_documents.data + fetched->at, fetched->len);
+        return fc_buf_check(document);
+    }
     enum fc_err err = FC_OK;
     if (!known_entry(feed, key_hash)) {
         feed->cost += REQUEST_COST;

@@ -58,6 +58,11 @@ bool fc_plan_feed_covers(struct fc_plan_feed *feed, fc_plan_audience outer, fc_p
  * loaded, and answers from then on. */
 enum fc_err fc_plan_feed_find(struct fc_plan_feed *feed, const struct fc_hash *key_hash,
                               struct fc_feed_entry *out, struct fc_buf *document);
+/* Fetches documents in one request, for fc_plan_feed_find to return until the next call of either
+ * function. Large ones may be left out. */
+enum fc_err fc_plan_feed_read_ahead(struct fc_plan_feed *feed, const struct fc_hash *key_hashes,
+                                    size_t count);
+void fc_plan_feed_end_read_ahead(struct fc_plan_feed *feed);
 /* Whether it is known without a question that the feed has no such entry. */
 bool fc_plan_feed_lacks(const struct fc_plan_feed *feed, const struct fc_hash *key_hash);
 /* Returns the list, sorted by key hash, or NULL if it is not loaded. */

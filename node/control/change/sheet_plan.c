@@ -13,6 +13,22 @@ static bool may_read(const struct fc_sheet_plan *sheets, const struct fc_feed_en
     return entry->audience == FC_PLAN_PUBLIC || !fc_plan_options_of(sheets->plan)->is_outsider;
 }
 
+static enum fc_err read_ahead(void *ctx, const char *const *keys, size_t count)
+{
+    const struct fc_sheet_plan *sheets = ctx;
+    struct fc_plan_feed *feed = fc_plan_feed_of(sheets->plan);
+    struct fc_hash key_hashes[FC_SHEET_READ_AHEAD_KEYS];
+    size_t wanted = 0;
+    if (fc_plan_feed_size(feed) == 0)
+        return FC_OK;
+    for (size_t i = 0; i < count; i++) {
+        key_hashes[wanted] = fc_key_hash(fc_span_str(keys[i]));
+        if (!fc_plan_feed_lacks(feed, &key_hashes[wanted]))
+            wanted++;
+    }
+    return fc_plan_feed_read_ahead(feed, key_hashes, wanted);
+}
+
 static enum fc_err get_published(void *ctx, const char *key, struct fc_buf *document)
 {
     const struct fc_sheet_plan *sheets = ctx;
@@ -183,7 +199,8 @@ enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *sheets)
                                        .problem = on_problem,
                                        .list_published = list_published,
                                        .would_expose = would_expose,
-                                       .is_current = sheets->is_current ? is_current : nullptr};
+                                       .is_current = sheets->is_current ? is_current : nullptr,
+                                       .read_ahead = read_ahead};
     sheets->options.audience_stated = of_plan->audience.group || of_plan->audience.is_public;
     options.audience_stated = sheets->options.audience_stated;
     options.force = of_plan->accepted & FC_HAZARD_CONFLICT;
@@ -194,6 +211,7 @@ enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *sheets)
     enum fc_err err = FC_OK;
     for (sheets->file = 0; sheets->file < sheets->file_count && err == FC_OK; sheets->file++)
         err = fc_sheet_read(sheets->files[sheets->file].bytes, &options, &sink);
+    fc_plan_feed_end_read_ahead(fc_plan_feed_of(sheets->plan));
     if (err == FC_OK)
         err = fc_plan_check_puts(sheets->plan);
     return err == FC_OK ? fc_sheet_plan_trace(sheets) : err;

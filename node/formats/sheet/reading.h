@@ -124,6 +124,8 @@ struct fc_sheet_reading {
     size_t slot_count;
     struct fc_sheet_group *groups; /* one for each offer */
     size_t group_count, group_cap;
+    /* How many offers in a row needed their entry, and the first group that was not read ahead. */
+    size_t consecutive_loads, read_ahead_end;
     uint32_t *next_rows;             /* by row: the next one of its offer, or 0 */
     struct fc_spill_text keys;       /* the groups' keys, each NUL-terminated */
     struct fc_buf current, document; /* the offer's published document, and its new one */

@@ -83,6 +83,8 @@ struct fc_sheet_listing {
     enum fc_err (*each)(void *ctx, const char *key, struct fc_span document);
 };
 
+enum { FC_SHEET_READ_AHEAD_KEYS = 256 }; /* in one call of `read_ahead` */
+
 /* The callbacks through which fc_sheet_read sees the published entries and delivers its results. */
 struct fc_sheet_sink {
     void *ctx;
@@ -102,6 +104,9 @@ struct fc_sheet_sink {
     /* Whether the entry is still as rows with this fingerprint left it. The offer then counts as
      * unchanged without being read, and has no title. May be NULL. */
     bool (*is_current)(void *ctx, const char *key, const struct fc_hash *fingerprint);
+    /* Announces keys whose documents will probably be wanted next, so that they can be fetched
+     * together. May be NULL. */
+    enum fc_err (*read_ahead)(void *ctx, const char *const *keys, size_t count);
 };
 
 enum { FC_SHEET_PLACE_BYTES = 320 };

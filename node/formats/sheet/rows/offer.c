@@ -210,6 +210,25 @@ static enum fc_err build_offer(struct fc_sheet_reading *reading, const struct fc
     return err;
 }
 
+/* Announces as many of the coming offers as have just been loaded in a row. So a sheet in which few
+ * rows have changed fetches few documents in vain. */
+static enum fc_err read_ahead(struct fc_sheet_reading *reading, const struct fc_sheet_group *group)
+{
+    const struct fc_sheet_sink *sink = reading->sink;
+    const char *keys[FC_SHEET_READ_AHEAD_KEYS];
+    const size_t first = (size_t)(group - reading->groups);
+    const size_t wanted = ++reading->consecutive_loads;
+    size_t count = 0;
+    if (!sink->read_ahead || wanted == 1 || first < reading->read_ahead_end)
+        return FC_OK;
+    for (;
+         count < wanted && count < FC_SHEET_READ_AHEAD_KEYS && first + count < reading->group_count;
+         count++)
+        keys[count] = (const char *)reading->keys.bytes + group[count].key;
+    reading->read_ahead_end = first + count;
+    return sink->read_ahead(sink->ctx, keys, count);
+}
+
 enum fc_err fc_sheet_read_offer(struct fc_sheet_reading *reading,
                                 const struct fc_sheet_group *group)
 {
@@ -227,11 +246,15 @@ enum fc_err fc_sheet_read_offer(struct fc_sheet_reading *reading,
     struct fc_hash fingerprint;
     const bool is_hashed =
         sink->is_current && fc_sheet_fingerprint_rows(reading, group, &fingerprint);
-    if (is_hashed && sink->is_current(sink->ctx, offer.key, &fingerprint))
+    if (is_hashed && sink->is_current(sink->ctx, offer.key, &fingerprint)) {
+        reading->consecutive_loads = 0;
         return sink->offer(sink->ctx, &offer);
+    }
 
     const uint64_t problems_before = reading->problem_count;
-    const enum fc_err err = build_offer(reading, group, &offer);
+    enum fc_err err = read_ahead(reading, group);
+    if (err == FC_OK)
+        err = build_offer(reading, group, &offer);
     if (is_hashed && reading->problem_count == problems_before && !reading->failed &&
         !reading->depends_on_service)
         offer.fingerprint = &fingerprint;
