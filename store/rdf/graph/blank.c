@@ -26,6 +26,7 @@ struct naming {
     fc_rdf_id *blanks;
     size_t blank_count;
     unsigned rounds, rounds_max;
+    uint64_t empty_hash; /* of the datatype and the language that most terms lack */
 };
 
 static uint64_t mix(const void *data, size_t len)
@@ -34,11 +35,17 @@ static uint64_t mix(const void *data, size_t len)
     return fc_sip(&key, fc_span(data, len));
 }
 
-static uint64_t hash_term(const struct fc_rdf_term *term)
+static const struct fc_sip_key text_key = {{1}};
+
+static uint64_t hash_text(const struct naming *n, struct fc_span text)
 {
-    static const struct fc_sip_key key = {{1}};
-    uint64_t parts[] = {term->kind, fc_sip(&key, term->text), fc_sip(&key, term->datatype),
-                        fc_sip(&key, term->language)};
+    return text.len > 0 ? fc_sip(&text_key, text) : n->empty_hash;
+}
+
+static uint64_t hash_term(const struct naming *n, const struct fc_rdf_term *term)
+{
+    uint64_t parts[] = {term->kind, hash_text(n, term->text), hash_text(n, term->datatype),
+                        hash_text(n, term->language)};
     return mix(parts, sizeof parts);
 }
 
@@ -51,7 +58,7 @@ static uint64_t hash_of(const struct naming *n, fc_rdf_id id)
 {
     struct fc_rdf_term term = fc_rdf_term(n->rdf, id);
     if (n->hashes[id] == UNKNOWN)
-        n->hashes[id] = hash_term(&term) | 1;
+        n->hashes[id] = hash_term(n, &term) | 1;
     return n->hashes[id];
 }
 
@@ -127,6 +134,7 @@ static void set_one_apart(struct naming *n)
 static enum fc_err prepare(struct naming *n)
 {
     uint32_t terms = fc_rdf_term_count(n->rdf);
+    n->empty_hash = fc_sip(&text_key, fc_span_str(""));
     n->triples = fc_rdf_all(n->rdf, &n->triple_count);
     n->hashes = fc_spill_alloc(n->room * sizeof *n->hashes);
     n->colours = fc_spill_alloc(n->room * sizeof *n->colours);
