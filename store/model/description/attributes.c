@@ -303,7 +303,11 @@ const char *fc_attribute_text(enum fc_attribute attribute, const struct fc_attri
 {
     if (fc_attributes[attribute].type != FC_ATTRIBUTE_QUANTITY)
         return value->code;
-    (void)snprintf(out, FC_ATTRIBUTE_TEXT_BYTES, "%.10g",
-                   value->steps / fc_attribute_steps_per_unit(attribute));
+    const double amount = value->steps / fc_attribute_steps_per_unit(attribute);
+    /* Most amounts are whole, and an integer is formatted in a third of the time. */
+    if (amount >= 1 && amount < 1e9 && amount == (unsigned)amount)
+        (void)snprintf(out, FC_ATTRIBUTE_TEXT_BYTES, "%u", (unsigned)amount);
+    else
+        (void)snprintf(out, FC_ATTRIBUTE_TEXT_BYTES, "%.10g", amount);
     return out;
 }
