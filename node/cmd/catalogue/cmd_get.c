@@ -103,7 +103,7 @@ static enum fc_err print_document(struct fc_files *files)
         return FC_OK;
     }
     fc_show_summary(&document, files->now_ms, stdout);
-    enum fc_err err = fc_fact_rows_of_entry(&document.about, &reader, false, &rows);
+    enum fc_err err = fc_fact_rows_of_entry(&document.about, &reader, FC_ROWS_ALL, &rows);
     fc_fact_rows_print(&rows, stdout);
     files->about = &document.about;
     if (err == FC_OK)

@@ -21,7 +21,8 @@ void fc_search_rows_read(struct fc_client *client, const struct fc_query_hit *hi
     if (fc_document_describe_with(fc_buf_span(&out->content), &linked, &out->document) != FC_OK)
         return;
     const bool for_card = true;
-    if (fc_fact_rows_of_entry(&out->document.about, reader, for_card, &out->rows) != FC_OK)
+    const enum fc_row_scope scope = for_card ? FC_ROWS_CARD : FC_ROWS_ALL;
+    if (fc_fact_rows_of_entry(&out->document.about, reader, scope, &out->rows) != FC_OK)
         fc_fact_rows_finish(&out->rows);
 }
 

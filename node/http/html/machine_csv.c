@@ -125,9 +125,10 @@ static void put_marks(struct sheet *sheet, const struct fc_query_hit *hit,
 {
     char key[48];
     for (unsigned i = 0; i < FC_WARNINGS; i++) {
+        if (!(warnings >> i & 1))
+            continue;
         (void)snprintf(key, sizeof key, "state.%s", fc_warnings[i].name);
-        if (warnings >> i & 1)
-            add_text(sheet, fc_word(sheet->page->words, key));
+        add_text(sheet, fc_word(sheet->page->words, key));
     }
     if (hit->view != 0)
         add_text(sheet, fc_word(sheet->page->words, "state.restricted"));
@@ -179,6 +180,8 @@ static enum fc_err put_result(struct sheet *sheet, const struct fc_readable *rea
                               const struct fc_query *query, const struct fc_query_result *result)
 {
     const struct fc_row_reader reader = fc_result_reader(result, fc_page_row_reader(sheet->page));
+    struct fc_hit_reading reading = {
+        .readable = readable, .query = query, .reader = &reader, .scope = FC_ROWS_LINE};
     struct fc_hit_check checks[FC_QUERY_LIMIT_MAX];
     enum fc_err err =
         fc_signature_of_hits(readable->replica, readable->views, result, query->now_ms, checks);
@@ -187,11 +190,12 @@ static enum fc_err put_result(struct sheet *sheet, const struct fc_readable *rea
         /* A hit with only some of the words is wanted only if none has all. */
         if (result->hits[i].partial && result->total > 0)
             continue;
-        err = fc_hit_rows_read(readable, query, &result->hits[i], &reader, &rows);
+        err = fc_hit_rows_read(&reading, &result->hits[i], &rows);
         if (err == FC_OK)
             put_hit(sheet, &result->hits[i], &rows, checks[i].warnings);
         fc_hit_rows_finish(&rows);
     }
+    fc_hit_reading_finish(&reading);
     return err;
 }
 

@@ -69,12 +69,13 @@ static void put_hits(struct fc_html_page *page, const struct fc_readable *readab
                      const struct fc_hit_check *checks)
 {
     const struct fc_row_reader reader = fc_result_reader(result, fc_page_row_reader(page));
+    struct fc_hit_reading reading = {
+        .readable = readable, .query = query, .reader = &reader, .scope = FC_ROWS_LINE};
     struct fc_hit_rows *rows = calloc(result->hit_count + 1, sizeof *rows);
     uint32_t machines = 0;
     page->main.failed |= !rows;
     for (uint32_t i = 0; rows && i < result->hit_count; i++) {
-        page->main.failed |=
-            fc_hit_rows_read(readable, query, &result->hits[i], &reader, &rows[i]) != FC_OK;
+        page->main.failed |= fc_hit_rows_read(&reading, &result->hits[i], &rows[i]) != FC_OK;
         machines += fc_rows_are_machine(&rows[i].rows);
     }
     if (2 * machines > result->hit_count && page->feed_query.len > 0) {
@@ -83,13 +84,17 @@ static void put_hits(struct fc_html_page *page, const struct fc_readable *readab
         fc_markup(&page->main, page->words,
                   "<ol id=\"results\" tabindex=\"-1\" class=\"results\" "
                   "aria-label=\"{search.results}\">\n");
-        for (uint32_t i = 0; rows && i < result->hit_count; i++)
+        reading.scope = FC_ROWS_CARD;
+        for (uint32_t i = 0; rows && i < result->hit_count; i++) {
+            page->main.failed |= fc_hit_rows_rebuild(&reading, &result->hits[i], &rows[i]) != FC_OK;
             fc_page_search_hit(page, &result->hits[i], &rows[i], checks[i].warnings);
+        }
         fc_markup(&page->main, nullptr, "</ol>\n");
     }
     for (uint32_t i = 0; rows && i < result->hit_count; i++)
         fc_hit_rows_finish(&rows[i]);
     free(rows);
+    fc_hit_reading_finish(&reading);
 }
 
 static void put_count(struct fc_html_page *page, const struct fc_query_result *result)

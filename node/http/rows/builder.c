@@ -27,7 +27,9 @@ const char *fc_row_message(const struct fc_row_builder *builder, const char *pre
                            const char *code)
 {
     char key[80];
-    (void)snprintf(key, sizeof key, "%s.%s", prefix, code);
+    if (!code || strlen(prefix) + 1 + strlen(code) >= sizeof key)
+        return nullptr;
+    (void)stpcpy(stpcpy(stpcpy(key, prefix), "."), code);
     return fc_word(builder->reader->words, key);
 }
 
@@ -48,13 +50,15 @@ const char *fc_row_format_message(struct fc_row_builder *builder, const char *ke
 const char *fc_row_join(struct fc_row_builder *builder, const char *first, const char *separator,
                         const char *second)
 {
-    struct fc_buf out = {};
     if (!first || !second)
         return first ? first : second;
-    fc_buf_text(&out, first);
-    fc_buf_text(&out, separator);
-    fc_buf_text(&out, second);
-    return fc_row_take_buf(builder, &out);
+    char *joined =
+        fc_arena_alloc(builder->arena, strlen(first) + strlen(separator) + strlen(second) + 1);
+    builder->failed |= !joined;
+    if (!joined)
+        return "";
+    (void)stpcpy(stpcpy(stpcpy(joined, first), separator), second);
+    return joined;
 }
 
 const char *fc_row_format_date(struct fc_row_builder *builder, const char *date)
@@ -114,8 +118,10 @@ const char *fc_row_card_text(struct fc_row_builder *builder, const char *text, u
         const struct fc_span start = fc_span(text, fc_utf8_fit(full_text, CARD_TEXT_BYTES));
         text = fc_row_join(builder, fc_row_copy_text(builder, start), "", "…");
     }
+    if (more_count == 0)
+        return text;
     (void)snprintf(count, sizeof count, "+%u", (unsigned)more_count);
-    return more_count > 0 ? fc_row_join(builder, text, " ", count) : text;
+    return fc_row_join(builder, text, " ", count);
 }
 
 void fc_row_add_card(struct fc_row_builder *builder, const char *text, uint32_t more_count)

@@ -365,9 +365,8 @@ struct definition {
     enum fc_value_form form; /* `form` and `prefix` are passed to fc_value_name */
     const char *prefix;
     enum fc_row_section section; /* if unset: FC_ROW_DETAILS, unless it is a key fact */
-    /* Whether the row is omitted when offers are compared, and whether it is built for search
-     * results. */
-    bool not_compared, on_card;
+    bool not_compared;           /* the row is omitted when offers are compared */
+    enum fc_row_scope scope;     /* the narrowest in which it is built */
     const char *command_label;
 };
 
@@ -377,23 +376,25 @@ struct definition {
 
 static const struct definition definitions[] = {
     {"lifecycle", FC_ROW_LINES, fill_lifecycle, .not_compared = true, .command_label = "lifecycle"},
-    {"price", FC_ROW_LINES, fc_row_price, .on_card = true, .command_label = "plans"},
-    {"monthly", FC_ROW_LINES, fc_row_monthly, .on_card = true, .command_label = "monthly"},
-    {"flavours", FC_ROW_LINES, fc_row_flavours, .on_card = true, .command_label = "sizes"},
+    {"price", FC_ROW_LINES, fc_row_price, .scope = FC_ROWS_CARD, .command_label = "plans"},
+    {"monthly", FC_ROW_LINES, fc_row_monthly, .scope = FC_ROWS_CARD, .command_label = "monthly"},
+    {"flavours", FC_ROW_LINES, fc_row_flavours, .scope = FC_ROWS_CARD, .command_label = "sizes"},
     {"variant_of", FC_ROW_LINES, fc_row_variant_of, .not_compared = true,
      .command_label = "variant of"},
-    {"labels", FC_ROW_LINES, fc_row_certificates, .on_card = true, .command_label = "certificates"},
-    {"provider_attested", FC_ROW_LINES, fc_row_provider_attestations, .on_card = true,
+    {"labels", FC_ROW_LINES, fc_row_certificates, .scope = FC_ROWS_LINE,
+     .command_label = "certificates"},
+    {"provider_attested", FC_ROW_LINES, fc_row_provider_attestations, .scope = FC_ROWS_LINE,
      .command_label = "of provider"},
     {"not_counted", FC_ROW_LINES, fc_row_invalid_attestations, .not_compared = true,
      .command_label = "not counted"},
-    {"locations", FC_ROW_LINES, fc_row_hosting, .on_card = true},
-    {"jurisdiction", FC_ROW_LINES, fc_row_jurisdictions, .on_card = true,
+    {"locations", FC_ROW_LINES, fc_row_hosting, .scope = FC_ROWS_CARD},
+    {"jurisdiction", FC_ROW_LINES, fc_row_jurisdictions, .scope = FC_ROWS_LINE,
      .command_label = "jurisdiction"},
     {"not_understood", FC_ROW_LINES, fc_row_not_understood, .command_label = "unclear"},
-    {"category", FC_ROW_LIST, fc_row_categories, .on_card = true, .command_label = "categories"},
-    {"exit", FC_ROW_LINES, fc_row_exit_terms, .on_card = true, .command_label = "exit"},
-    {"origin", FC_ROW_LINES, fc_row_origin, .on_card = true, .command_label = "source"},
+    {"category", FC_ROW_LIST, fc_row_categories, .scope = FC_ROWS_CARD,
+     .command_label = "categories"},
+    {"exit", FC_ROW_LINES, fc_row_exit_terms, .scope = FC_ROWS_CARD, .command_label = "exit"},
+    {"origin", FC_ROW_LINES, fc_row_origin, .scope = FC_ROWS_CARD, .command_label = "source"},
     {"audience", FC_ROW_LIST, VALUES(audiences, NAME)},
     {"terms", FC_ROW_LINES, STRINGS(terms)},
     {"conditions", FC_ROW_LINES, fill_conditions, .command_label = "conditions"},
@@ -484,9 +485,10 @@ static void end_row(struct fc_row_builder *builder, struct fc_fact_row row,
     row.basis = builder->basis;
     builder->basis = nullptr;
     row.card.items = (const char *const *)move_to_arena(builder, &builder->card);
+    if (row.count == 0 || builder->failed)
+        return;
     row.label = fc_row_message(builder, "field", row.name);
-    if (row.count > 0 && !builder->failed)
-        list[(*count)++] = row;
+    list[(*count)++] = row;
 }
 
 static void add_row(struct fc_row_builder *builder, const struct definition *definition,
@@ -509,6 +511,19 @@ static void add_row(struct fc_row_builder *builder, const struct definition *def
                                  .compared = !definition->not_compared,
                                  .command_label = definition->command_label},
             list, count);
+}
+
+static void add_attribute_rows(struct fc_row_builder *builder, struct fc_fact_row *list,
+                               uint32_t *count)
+{
+    for (unsigned i = 0; i < FC_ATTRIBUTES; i++) {
+        const char *name = fc_attributes[i].name;
+        fc_row_attribute(builder, (enum fc_attribute)i);
+        end_row(builder,
+                (struct fc_fact_row){
+                    .name = name, .section = FC_ROW_KEY, .compared = true, .command_label = name},
+                list, count);
+    }
 }
 
 static void add_machine_line(struct fc_row_builder *builder, struct fc_fact_rows *rows)
@@ -537,7 +552,7 @@ static enum fc_err finish_building(struct fc_row_builder *builder)
 }
 
 static enum fc_err build_rows(const struct fc_description *description, const struct fc_hash *feed,
-                              const struct fc_row_reader *reader, bool for_card,
+                              const struct fc_row_reader *reader, enum fc_row_scope scope,
                               struct fc_fact_rows *out)
 {
     *out = (struct fc_fact_rows){};
@@ -557,44 +572,37 @@ static enum fc_err build_rows(const struct fc_description *description, const st
      * table. */
     for (const char *const *key = keys; *key; key++)
         for (size_t i = 0; i < DEFINITION_COUNT; i++)
-            if (strcmp(definitions[i].name, *key) == 0 && (!for_card || definitions[i].on_card))
+            if (definitions[i].scope >= scope && strcmp(definitions[i].name, *key) == 0)
                 add_row(&builder, &definitions[i], FC_ROW_KEY, list, &out->count);
-    for (unsigned i = 0; description->attributes && i < FC_ATTRIBUTES; i++) {
-        const char *name = fc_attributes[i].name;
-        fc_row_attribute(&builder, (enum fc_attribute)i);
-        end_row(&builder,
-                (struct fc_fact_row){
-                    .name = name, .section = FC_ROW_KEY, .compared = true, .command_label = name},
-                list, &out->count);
-    }
+    if (description->attributes && scope != FC_ROWS_LINE)
+        add_attribute_rows(&builder, list, &out->count);
 
     for (size_t i = 0; i < DEFINITION_COUNT; i++) {
         const struct definition *definition = &definitions[i];
-        const bool is_key_fact = fc_span_is_one_of(fc_span_str(definition->name), keys);
-        if (is_key_fact || (for_card && !definition->on_card))
+        if (definition->scope < scope || fc_span_is_one_of(fc_span_str(definition->name), keys))
             continue;
         /* FC_ROW_KEY is 0, so in the table it means that no section was set. */
         const enum fc_row_section section =
             definition->section == FC_ROW_KEY ? FC_ROW_DETAILS : definition->section;
         add_row(&builder, definition, section, list, &out->count);
     }
-    if (for_card && description->kind && strcmp(description->kind, "service") == 0)
+    if (scope != FC_ROWS_ALL && description->kind && strcmp(description->kind, "service") == 0)
         add_machine_line(&builder, out);
     return finish_building(&builder);
 }
 
 enum fc_err fc_fact_rows_of_entry(const struct fc_description *description,
-                                  const struct fc_row_reader *reader, bool for_card,
+                                  const struct fc_row_reader *reader, enum fc_row_scope scope,
                                   struct fc_fact_rows *out)
 {
-    return build_rows(description, nullptr, reader, for_card, out);
+    return build_rows(description, nullptr, reader, scope, out);
 }
 
 enum fc_err fc_fact_rows_in_feed(const struct fc_description *description,
                                  const struct fc_hash *participant,
                                  const struct fc_row_reader *reader, struct fc_fact_rows *out)
 {
-    return build_rows(description, participant, reader, false, out);
+    return build_rows(description, participant, reader, FC_ROWS_ALL, out);
 }
 
 enum fc_err fc_fact_rows_of_participant(struct fc_attestations attestations,

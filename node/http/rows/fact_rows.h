@@ -106,8 +106,8 @@ enum { FC_MACHINE_CELLS = FC_MACHINE_COLUMNS + FC_ATTRIBUTES };
 struct fc_fact_rows { /* in the order in which they are shown; none is empty */
     const struct fc_fact_row *list;
     uint32_t count;
-    /* With `for_card`: a service's line in the table of machines. Its marks always stay in the
-     * line, and its remarks become footnotes. */
+    /* Except with FC_ROWS_ALL: a service's line in the table of machines. Its marks always stay in
+     * the line, and its remarks become footnotes. */
     struct fc_row_item cells[FC_MACHINE_CELLS];
     const struct fc_row_item *marks;
     uint32_t mark_count;
@@ -115,11 +115,17 @@ struct fc_fact_rows { /* in the order in which they are shown; none is empty */
     struct fc_arena arena;
 };
 
-/* Builds an entry's rows, which borrow from `description`. With `for_card`, builds only those that
- * a search result shows. This and the next three functions fail only with FC_E_NOMEM; call
- * fc_fact_rows_finish even then. */
+/* Which rows are built, from the widest choice to the narrowest. */
+enum fc_row_scope {
+    FC_ROWS_ALL,
+    FC_ROWS_CARD, /* those that a search result shows */
+    FC_ROWS_LINE, /* those that give a line in the table of machines its marks and remarks */
+};
+
+/* Builds an entry's rows, which borrow from `description`. This and the next three functions fail
+ * only with FC_E_NOMEM; call fc_fact_rows_finish even then. */
 enum fc_err fc_fact_rows_of_entry(const struct fc_description *description,
-                                  const struct fc_row_reader *reader, bool for_card,
+                                  const struct fc_row_reader *reader, enum fc_row_scope scope,
                                   struct fc_fact_rows *out);
 
 /* Builds all rows of an entry in the feed of `participant`, with links to the entries that it was

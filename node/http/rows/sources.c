@@ -1,6 +1,9 @@
 #include "node/http/rows/sources.h"
 
+#include <stdlib.h>
+
 #include "node/control/render/show.h"
+#include "store/model/description/cache.h"
 #include "store/search/parse/machine_ranges.h"
 #include "store/util/append.h"
 #include "store/util/text.h"
@@ -95,37 +98,96 @@ static void add_distance(const struct fc_query_hit *hit, struct fc_hit_rows *out
     fc_machine_line_add_distance(&out->rows, hit->distance_km);
 }
 
-enum fc_err fc_hit_rows_read(const struct fc_readable *readable, const struct fc_query *query,
-                             const struct fc_query_hit *hit, const struct fc_row_reader *reader,
+/* fc_offer_provenance_get parses a size and its service once more each. That adds to the signer's
+ * name and marks only what a copy cites, and a price list that is not plainly the entry's own. */
+static bool needs_full_provenance(const struct fc_hit_reading *reading,
+                                  const struct fc_query_hit *hit, const struct fc_hit_rows *rows)
+{
+    const char *list = rows->document.about.list;
+    return (reading->shows_sources && hit->origin == FC_OFFER_COPY) ||
+           (list && !fc_span_contains(fc_buf_span(&rows->content), list));
+}
+
+/* Completes a provenance that has only the signer. */
+static enum fc_err add_price_list(struct fc_replica *replica, const struct fc_hash *participant,
+                                  struct fc_hit_rows *rows)
+{
+    struct fc_description *about = &rows->document.about;
+    struct fc_buf list_entry = {};
+    if (!about->list || !about->provenance)
+        return FC_OK;
+    const enum fc_err err = fc_offer_list_entry(replica, participant, about->list, &list_entry);
+    rows->provenance = *about->provenance;
+    (void)fc_list_entry_read(fc_buf_span(&list_entry), &rows->provenance.list);
+    about->provenance = &rows->provenance;
+    fc_buf_finish(&list_entry);
+    return err;
+}
+
+static enum fc_err add_provenance(const struct fc_hit_reading *reading, struct fc_replica *replica,
+                                  const struct fc_query_hit *hit, struct fc_hit_rows *rows)
+{
+    const bool is_full = needs_full_provenance(reading, hit, rows);
+    struct fc_offer_extras of_signer = {}, *extras = is_full ? &rows->extras : &of_signer;
+    const struct fc_span content = is_full ? fc_buf_span(&rows->content) : fc_span_str("");
+    enum fc_err err = fc_offer_provenance_get(replica, &hit->participant, content, extras);
+    if (err == FC_OK)
+        fc_provenance_describe(&rows->document, fc_buf_span(&extras->provenance));
+    if (err == FC_OK && !is_full)
+        err = add_price_list(replica, &hit->participant, rows);
+    fc_offer_extras_finish(&of_signer);
+    return err;
+}
+
+enum fc_err fc_hit_rows_rebuild(const struct fc_hit_reading *reading,
+                                const struct fc_query_hit *hit, struct fc_hit_rows *rows)
+{
+    struct fc_row_reader searcher = *reading->reader;
+    if (!rows->has_document)
+        return FC_OK;
+    searcher.asks_about_law = fc_query_is_about_law(reading->query);
+    fc_fact_rows_finish(&rows->rows);
+    const enum fc_err err =
+        fc_fact_rows_of_entry(&rows->document.about, &searcher, reading->scope, &rows->rows);
+    if (err == FC_OK && hit->has_distance)
+        add_distance(hit, rows);
+    return err;
+}
+
+enum fc_err fc_hit_rows_read(struct fc_hit_reading *reading, const struct fc_query_hit *hit,
                              struct fc_hit_rows *out)
 {
-    struct fc_row_reader searcher = *reader;
-    searcher.asks_about_law = fc_query_is_about_law(query);
+    const struct fc_readable *readable = reading->readable;
     /* `hit->view` is 0 for a public entry. A restricted offer is in a private view, which is a
      * separate replica with decrypted entries. `hit->view` is then that view's index plus 1. */
     struct fc_replica *replica = hit->view > 0 ? readable->views[hit->view - 1] : readable->replica;
     *out = (struct fc_hit_rows){};
     if (!has_card_rows(hit))
         return FC_OK;
+    if (!reading->cache)
+        reading->cache = calloc(1, sizeof *reading->cache);
     enum fc_err err = fc_replica_content(replica, &hit->participant, &hit->key_hash, &out->content);
     if (err == FC_OK)
         err = fc_offer_extras_get(replica, &hit->participant, &hit->key_hash, &out->extras);
-    if (err == FC_OK)
-        err = fc_offer_provenance_get(replica, &hit->participant, fc_buf_span(&out->content),
-                                      &out->extras);
     const struct fc_document_extras extras = fc_offer_extras_view(&out->extras);
     /* Parse the document and extract its description, `about`. */
     if (err == FC_OK)
-        err = fc_document_index_cached(nullptr, fc_buf_span(&out->content), &extras, &out->document,
-                                       nullptr, nullptr);
+        err = fc_document_index_cached(reading->cache, fc_buf_span(&out->content), &extras,
+                                       &out->document, nullptr, nullptr);
     if (err == FC_OK)
-        err = fc_fact_rows_of_entry(&out->document.about, &searcher, true, &out->rows);
+        err = add_provenance(reading, replica, hit, out);
+    out->has_document = err == FC_OK;
     if (err == FC_OK && hit->more > 0)
-        write_group(query, hit, out);
-    if (err == FC_OK && hit->has_distance)
-        add_distance(hit, out);
+        write_group(reading->query, hit, out);
+    if (err == FC_OK)
+        err = fc_hit_rows_rebuild(reading, hit, out);
     /* If the document cannot be read, the hit is shown without rows. */
     return err == FC_E_NOMEM ? err : FC_OK;
+}
+
+void fc_hit_reading_finish(struct fc_hit_reading *reading)
+{
+    free(reading->cache);
 }
 
 struct fc_span fc_hit_rows_group_filter(const struct fc_hit_rows *rows)

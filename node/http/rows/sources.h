@@ -9,6 +9,7 @@
 #include "node/http/server/http.h"
 #include "node/http/server/readable.h"
 #include "store/derived/offers/lookup.h"
+#include "store/model/description/origin.h"
 #include "store/search/read/query_result.h"
 
 /* A reader, with the storage for its list of languages. It must not be copied. */
@@ -44,21 +45,38 @@ struct fc_row_reader fc_result_reader(const struct fc_query_result *result,
 struct fc_hit_rows {
     struct fc_fact_rows rows;
     struct fc_document document;
+    bool has_document;
     struct fc_buf content;
     /* What other entries add to the document: linked statements and attestations. */
     struct fc_offer_extras extras;
+    struct fc_provenance provenance; /* the document may point to it */
     /* If the hit stands for a group: a query string with the filters that find the whole group. */
     struct fc_buf group;
     size_t filter_at;    /* where its last filter begins */
     char site_note[256]; /* storage for the distance */
 };
 
-/* Builds the rows for a hit's card, which is its summary in the list of results. `readable` has the
- * replicas that were searched. There are no rows if the entry states none of the card's facts, or
- * if its document is gone. Fails only with FC_E_NOMEM; call fc_hit_rows_finish even then. */
-enum fc_err fc_hit_rows_read(const struct fc_readable *readable, const struct fc_query *query,
-                             const struct fc_query_hit *hit, const struct fc_row_reader *reader,
+/* What the hits of one search have in common. The caller sets all but the cache. */
+struct fc_hit_reading {
+    const struct fc_readable *readable; /* the replicas that were searched */
+    const struct fc_query *query;
+    const struct fc_row_reader *reader;
+    enum fc_row_scope scope;
+    bool shows_sources;          /* if not, a row's `sources` may be incomplete */
+    struct fc_desc_cache *cache; /* allocated on first use; may stay NULL */
+};
+
+void fc_hit_reading_finish(struct fc_hit_reading *reading);
+
+/* Builds the rows for a hit's card, which is its summary in the list of results. There are no rows
+ * if the entry states none of the card's facts, or if its document is gone. Fails only with
+ * FC_E_NOMEM; call fc_hit_rows_finish even then. */
+enum fc_err fc_hit_rows_read(struct fc_hit_reading *reading, const struct fc_query_hit *hit,
                              struct fc_hit_rows *out);
+/* Replaces the rows that fc_hit_rows_read has built with those of `reading->scope`, without reading
+ * the entry again. Fails only with FC_E_NOMEM. */
+enum fc_err fc_hit_rows_rebuild(const struct fc_hit_reading *reading,
+                                const struct fc_query_hit *hit, struct fc_hit_rows *rows);
 /* The one filter that "N more" adds: the group's service or provider, in any member's feed. */
 struct fc_span fc_hit_rows_group_filter(const struct fc_hit_rows *rows);
 void fc_hit_rows_finish(struct fc_hit_rows *rows);

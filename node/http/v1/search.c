@@ -170,11 +170,11 @@ static void make_room(struct fc_json *json, uint32_t hit_count)
         out->len -= bytes;
 }
 
-static enum fc_err rows_json(struct fc_json *json, const struct fc_readable *readable, const struct fc_query *query,
-                             const struct fc_query_hit *hit, const struct fc_row_reader *reader)
+static enum fc_err rows_json(struct fc_json *json, struct fc_hit_reading *reading,
+                             const struct fc_query_hit *hit)
 {
     struct fc_hit_rows rows;
-    enum fc_err err = fc_hit_rows_read(readable, query, hit, reader, &rows);
+    enum fc_err err = fc_hit_rows_read(reading, hit, &rows);
     fc_fact_rows_json(json, &rows.rows);
     if (rows.group.len > 0) {
         fc_json_span(json, "group", fc_buf_span(&rows.group));
@@ -197,14 +197,20 @@ static void reply_result(struct fc_http_call *call, const struct fc_readable *re
     fc_json_bool(json, "at_most", result->at_most);
     fc_json_uint(json, "entries", result->entries);
     fc_json_time(json, "as_of", result->as_of_ms);
+    struct fc_hit_reading hits = {.readable = readable,
+                                  .query = query,
+                                  .reader = reader,
+                                  .scope = FC_ROWS_CARD,
+                                  .shows_sources = true};
     make_room(json, result->hit_count);
     fc_json_array(json, "hits");
     for (uint32_t i = 0; i < result->hit_count; i++) {
         fc_search_hit_json(json, &result->hits[i], fc_http_root(call), &checks[i]);
         if (reader && err == FC_OK)
-            err = rows_json(json, readable, query, &result->hits[i], reader);
+            err = rows_json(json, &hits, &result->hits[i]);
         fc_json_end(json);
     }
+    fc_hit_reading_finish(&hits);
     fc_json_end(json);
     fc_json_object(json, "facets");
     for (uint32_t i = 0; i < result->facet_count; i++)

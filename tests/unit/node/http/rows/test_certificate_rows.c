@@ -47,7 +47,8 @@ static struct fc_fact_rows rows_of(const struct fc_description *about, bool for_
 {
     const struct fc_row_reader reader = {fc_words_choose("en"), "en-GB", NOW_MS};
     struct fc_fact_rows rows;
-    assert_int_equal(fc_fact_rows_of_entry(about, &reader, for_card, &rows), FC_OK);
+    const enum fc_row_scope scope = for_card ? FC_ROWS_CARD : FC_ROWS_ALL;
+    assert_int_equal(fc_fact_rows_of_entry(about, &reader, scope, &rows), FC_OK);
     return rows;
 }
 

@@ -27,7 +27,7 @@ static struct fc_fact_rows rows_of(const struct fc_description *about, const cha
 {
     const struct fc_row_reader reader = {fc_words_choose(language), language, NOW_MS};
     struct fc_fact_rows rows;
-    assert_int_equal(fc_fact_rows_of_entry(about, &reader, false, &rows), FC_OK);
+    assert_int_equal(fc_fact_rows_of_entry(about, &reader, FC_ROWS_ALL, &rows), FC_OK);
     return rows;
 }
 
