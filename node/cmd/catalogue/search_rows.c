@@ -20,8 +20,7 @@ void fc_search_rows_read(struct fc_client *client, const struct fc_query_hit *hi
     const struct fc_document_extras linked = fc_offer_extras_view(&out->extras);
     if (fc_document_describe_with(fc_buf_span(&out->content), &linked, &out->document) != FC_OK)
         return;
-    const bool for_card = true;
-    if (fc_fact_rows_of_entry(&out->document.about, reader, for_card, &out->rows) != FC_OK)
+    if (fc_fact_rows_of_entry(&out->document.about, reader, FC_ROWS_CARD, &out->rows) != FC_OK)
         fc_fact_rows_finish(&out->rows);
 }
 
