@@ -59,7 +59,7 @@ const record = Buffer.from(await (await fetch(`${base}/v1/records/${charter}`)).
 /** An empty part of an upload, under a head that the node has already. */
 const uploaded = (await json("/v1/changes?signed=1&limit=1000")).changes.findLast((c) => c.type === "head");
 const signedHead = Buffer.from(uploaded.as_signed.record, "base64");
-const part = Buffer.concat([Buffer.from("\x95\xadfedcat.part.1\xc5", "latin1"),
+const emptyPart = Buffer.concat([Buffer.from("\x95\xadfedcat.part.1\xc5", "latin1"),
   Buffer.from([signedHead.length >> 8, signedHead.length & 0xff]), signedHead, Buffer.from([0, 0xc4, 1, 1, 0])]);
 const upload = { participant: uploaded.participant, upload: "ab".repeat(32) };
 const query = (key, more) => ({ query: { key, ...more } });
@@ -206,7 +206,7 @@ const asked = {
   submitDelta: [[{ body: file("delta") }, 200], [{ body: "x" }, 400],
     [{ body: Buffer.alloc(8 * 1024 * 1024 - 4095) }, 413]],
   upload: [[{ path: upload }, 200], [{ path: { ...upload, upload: none } }, 400]],
-  uploadPart: [[{ path: upload, body: part }, 200], [{ path: upload, body: "x" }, 400],
+  uploadPart: [[{ path: upload, body: emptyPart }, 200], [{ path: upload, body: "x" }, 400],
     [{ path: upload, body: Buffer.alloc(500 * 1024 + 1) }, 413]],
   changes: [
     [{ query: { limit: 2 } }, 200],
