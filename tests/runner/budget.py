@@ -14,7 +14,7 @@ from costs import Cost, read_costs
 from registry import ADDRESSES, PLAIN, Build, Step, Test, Tests, steps_of, with_fixtures
 
 # All in seconds of processor time, as the table gives them.
-FIXED_TESTS_MAX_S = 1400  # beyond this, the fixed part loses its slowest tests under sanitizers
+FIXED_TESTS_MAX_S = 1150  # beyond this, the fixed part loses its slowest tests under sanitizers
 BUDGET_S = 240  # for the tests beyond the fixed part, with their installs and builds
 ROTATION_MIN_S = 100  # of the budget, which the tests near the change cannot take
 UNMEASURED_STEP = Cost(60, 60)
