@@ -35,9 +35,11 @@ static struct fc_span find_service_iri(struct fc_span document)
     const uint8_t *at = memmem(document.data, document.len, property, sizeof property - 1);
     if (!at)
         return (struct fc_span){};
-    struct fc_span rest = fc_span_from(document, (size_t)(at - document.data) + sizeof property - 1);
+    struct fc_span rest =
+        fc_span_from(document, (size_t)(at - document.data) + sizeof property - 1);
     const struct fc_span first = take_quoted(&rest);
-    const bool names_id = fc_span_eq(first, fc_span_str("@id")) || fc_span_eq(first, fc_span_str("id"));
+    const bool names_id =
+        fc_span_eq(first, fc_span_str("@id")) || fc_span_eq(first, fc_span_str("id"));
     return names_id ? take_quoted(&rest) : first;
 }
 

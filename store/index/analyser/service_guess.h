@@ -10,9 +10,9 @@
 #include "store/kv/core/kv.h"
 #include "store/util/hash_map.h"
 
-struct fc_service_guesser { /* all zero is empty */
-    struct fc_hash_map supplements; /* by the hash of a service's key and its commitment */
-    struct fc_arena arena;          /* holds them */
+struct fc_service_guesser {           /* all zero is empty */
+    struct fc_hash_map supplements;   /* by the hash of a service's key and its commitment */
+    struct fc_arena arena;            /* holds them */
     struct fc_buf size, service, row; /* scratch space */
     uint32_t others_in_a_row;         /* entries that were no sizes */
 };

@@ -50,6 +50,7 @@ import_sizes 11
 for sixth in 1 2 3 4 5; do echo $((uncut + uncut * sixth / 6)); done >line/cuts
 calls=$(<line/calls)
 count_offers &
+# shellcheck disable=SC2034 # lib.sh ends these processes
 PID["counting"]=$!
 send &
 sending=$!

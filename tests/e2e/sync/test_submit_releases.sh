@@ -26,6 +26,7 @@ fc old submit --to "$front/limit-100000" >said
 eventually 60 finds 3000 "$(costing 13)"
 
 [ -n "${RELEASED:-}" ] || exit 0
+# shellcheck disable=SC2034 # lib.sh starts this program
 PROGRAM["old-hub"]=$RELEASED
 found_hub old-hub
 join_provider shop

@@ -102,7 +102,8 @@ static void change_some(void)
         if (action < 4) {
             put_any(&batch, entry);
         } else if (action == 4) {
-            fc_test_batch_status(&batch, keys[entry], below(2) ? FC_STATUS_ACTIVE : FC_STATUS_ENDED);
+            fc_test_batch_status(&batch, keys[entry],
+                                 below(2) ? FC_STATUS_ACTIVE : FC_STATUS_ENDED);
         } else {
             fc_test_batch_delete(&batch, keys[entry]);
             exists[entry] = false;
