@@ -198,6 +198,7 @@ class Writes(unittest.TestCase):
         known = request("GET", versions) if "{version}" in path else (404, "")
         path = (route.path or path).format(
             participant=FIRM, group="partners", key=entry.key_hash, asset=entry.sha256, name="x",
+            upload="ab" * 32,
             id=quote(entry.key, safe=""), version=known[0] == 200 and json.loads(known[1])["total"])
         if "/v1/" not in name:
             query += f"&participant={FIRM}"
