@@ -21,11 +21,12 @@ int fc_span_cmp(struct fc_span a, struct fc_span b)
 
 struct fc_span fc_span_take(struct fc_span *rest, char separator)
 {
-    const uint8_t *found = rest->len > 0 ? memchr(rest->data, separator, rest->len) : NULL;
+    if (rest->len == 0)
+        return *rest;
+    const uint8_t *found = memchr(rest->data, separator, rest->len);
     struct fc_span taken = fc_span(rest->data, found ? (size_t)(found - rest->data) : rest->len);
     size_t used = taken.len + (found != NULL);
-    if (used > 0)
-        *rest = fc_span(rest->data + used, rest->len - used);
+    *rest = fc_span(rest->data + used, rest->len - used);
     return taken;
 }
 
