@@ -213,9 +213,13 @@ test("a node that no peer has confirmed says so, and the upload can be tried aga
   await node.stop();
   await node.start();
   const page = await f.signIn(node, token);
-  await upload(page, sheet(row("newt")));
-  await page.locator(".offers button.main").click();
-  assert.match(await page.locator(".offers .notice.bad").innerText(), /^This node cannot publish yet\. After a restart, another node/);
+  /* For its first seconds the node still looks for peers, and says only that it is busy. */
+  await eventually(async () => {
+    await upload(page, sheet(row("newt")));
+    await page.locator(".offers button.main").click();
+    const notice = await page.locator(".offers .notice.bad").innerText();
+    return /^This node cannot publish yet\. After a restart, another node/.test(notice);
+  });
   await f.axe(page, "holds-unconfirmed");
   await peer.start();
   await eventually(async () => {
