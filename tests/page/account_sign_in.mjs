@@ -184,7 +184,7 @@ test("a private node leads a reader to the sign-in and back, and refuses a user 
   const arrive = async (user) => {
     const page = await f.newPage();
     await page.goto(wanted);
-    await page.getByText("This catalogue is private. Sign in").waitFor();
+    await page.locator("main").getByText("This catalogue is private. Sign in").waitFor();
     await page.locator("a[href*='/v1/session/oidc']").click();
     await logIn(page, user);
     return page;
@@ -197,5 +197,5 @@ test("a private node leads a reader to the sign-in and back, and refuses a user 
   await page.locator(".account-bar nav").waitFor();
   await page.context().clearCookies();
   await page.locator("#top nav a[data-section=search]").click();
-  await page.getByText("This catalogue is private. Sign in").waitFor();
+  await page.locator("main").getByText("This catalogue is private. Sign in").waitFor();
 });

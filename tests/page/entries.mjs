@@ -38,7 +38,7 @@ export async function entryAndProof() {
   await sound(page, "entry");
   const [proof] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Save the proof" }).click()]);
   fc("nl", "check-proof", await proof.path(), "--federation", status.federation);
-  await page.getByText("No other member confirms that this was ever published").waitFor();
+  await page.locator("main").getByText("No other member confirms that this was ever published").waitFor();
   await receipts(page);
 
   await page.locator("summary", { hasText: "Id of the federation you trust" }).click();
@@ -51,7 +51,7 @@ export async function entryAndProof() {
   await page.getByRole("button", { name: "Remember" }).click();
   await page.reload();
   await page.locator("#proof").click();
-  await page.getByText("asked this browser to remember").waitFor();
+  await page.locator("main").getByText("asked this browser to remember").waitFor();
   await page.route("**/proof", async (route) => { /* someone on the way changes one byte */
     const answer = await route.fetch(), body = await answer.body();
     body[body.length - 300] ^= 1;
@@ -162,7 +162,7 @@ export async function offers() {
 export async function states() {
   const { page, open, close } = await reader();
   await open(entry("/sauvegarde-communes"));
-  await page.getByText("Taken down", { exact: true }).waitFor();
+  await page.locator("main").getByText("Taken down", { exact: true }).waitFor();
   ok((await page.locator("main").textContent()).includes("The operator of this node gave this reason: By order of a court"), "the reason is not shown");
   ok(!(await page.locator("pre.code[tabindex]").count()), "a withheld document is shown");
   const [, , of, key] = entry("/sauvegarde-communes").split("/"), { withheld } = await api(`/v1/participants/${of}/entries/${key}/meta`);
@@ -175,7 +175,7 @@ export async function states() {
   await page.getByRole("button", { name: "Neu beginnen" }).click();
   await page.locator(".hit").first().waitFor();
   await open(entry("/stockage-objet"));
-  await page.getByText("has revoked this").waitFor();
+  await page.locator("main").getByText("has revoked this").waitFor();
   await sound(page, "revoked");
   await open(`/entry/${"1".repeat(64)}/${"2".repeat(64)}`);
   await page.getByRole("heading", { name: "There is nothing here" }).waitFor();

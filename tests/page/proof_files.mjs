@@ -67,13 +67,13 @@ export async function removedSigner() {
   await open("/check");
   await choose(page, file);
   await page.locator(".notice.good", { hasText: `${name} was admitted to` }).waitFor();
-  await page.getByText(`${name} is still a member.`).waitFor();
+  await page.locator("main").getByText(`${name} is still a member.`).waitFor();
   assert.deepEqual(await headings(), ["What the proof shows", "What this node knows now"]);
   await sound(page, "check-member");
 
   await page.route(`**/v1/participants/${id}`, (route) => route.abort(), { times: 1 });
   await again.click();
-  await page.getByText(`This node cannot say whether ${name} is still a member.`).waitFor();
+  await page.locator("main").getByText(`This node cannot say whether ${name} is still a member.`).waitFor();
   assert.equal(await page.locator(".notice.good").count(), 0);
 
   fc("fr", "revoke", id, "--remove", "--reason", "Unpaid fees", ...governors, "--out", path.join(scratch, "removal"), "--submit");
