@@ -7,9 +7,9 @@
 #include "node/state/config/public_address.h"
 #include "node/state/home/certificate_expiry.h"
 #include "node/state/pending/receipt.h"
-#include "store/core/ledger/feed_restart.h"
+#include "store/core/ledger/decisions/feed_restart.h"
+#include "store/core/ledger/decisions/numbers.h"
 #include "store/core/ledger/imposed.h"
-#include "store/core/ledger/numbers.h"
 
 static constexpr uint64_t day_ms = 24ULL * 3600 * 1000;
 

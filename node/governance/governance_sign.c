@@ -2,18 +2,18 @@
 #include <stdlib.h>
 
 #include "node/control/cli/output_files.h"
-#include "node/governance/summary/duplicates.h"
 #include "node/governance/entry_preview.h"
 #include "node/governance/governance.h"
-#include "node/governance/summary/no_effect.h"
-#include "node/governance/summary/record_summary.h"
 #include "node/governance/records_age.h"
 #include "node/governance/rotation_guard.h"
 #include "node/governance/signature_tally.h"
 #include "node/governance/signed_decisions.h"
 #include "node/governance/signing.h"
-#include "store/core/ledger/lapse.h"
-#include "store/core/ledger/numbers.h"
+#include "node/governance/summary/duplicates.h"
+#include "node/governance/summary/no_effect.h"
+#include "node/governance/summary/record_summary.h"
+#include "store/core/ledger/decisions/lapse.h"
+#include "store/core/ledger/decisions/numbers.h"
 #include "store/util/os/file.h"
 
 /* A file on its way, and which of its records are signed now. */

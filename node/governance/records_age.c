@@ -4,7 +4,7 @@
 #include <sys/stat.h>
 
 #include "node/os/clock.h"
-#include "store/core/ledger/numbers.h"
+#include "store/core/ledger/decisions/numbers.h"
 #include "store/core/record/rule.h"
 
 static constexpr uint64_t week_ms = UINT64_C(7) * 24 * 3600 * 1000;

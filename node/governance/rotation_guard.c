@@ -10,7 +10,7 @@
 #include "node/governance/governance.h"
 #include "node/governance/signed_decisions.h"
 #include "node/governance/summary/record_summary.h"
-#include "store/core/ledger/lapse.h"
+#include "store/core/ledger/decisions/lapse.h"
 #include "store/util/pack.h"
 
 enum { HASH_DIGITS = 12 };

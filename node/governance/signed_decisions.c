@@ -6,8 +6,8 @@
 #include "node/os/clock.h"
 #include "node/state/home/cosigned.h"
 #include "node/state/pending/work.h"
-#include "store/core/ledger/lapse.h"
-#include "store/core/ledger/preview.h"
+#include "store/core/ledger/decisions/lapse.h"
+#include "store/core/ledger/decisions/preview.h"
 #include "store/util/append.h"
 #include "store/util/os/file.h"
 

@@ -1,8 +1,8 @@
 #include "sim/run/governance_invariants.h"
 
 #include "sim/world/abuse.h"
+#include "store/core/ledger/decisions/numbers.h"
 #include "store/core/ledger/imposed.h"
-#include "store/core/ledger/numbers.h"
 
 /* Checks one certificate of the ledger. Returns the violation, or NULL. */
 static const char *check_certificate(const struct fc_world *world, const struct fc_ledger *ledger,

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "sim/world/priv.h"
-#include "store/core/ledger/numbers.h"
+#include "store/core/ledger/decisions/numbers.h"
 #include "store/util/list.h"
 
 enum { RIVAL_SUCCESSORS = 3 };

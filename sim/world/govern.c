@@ -4,8 +4,8 @@
 
 #include "sim/world/gate.h"
 #include "sim/world/priv.h"
-#include "store/core/ledger/feed_restart.h"
-#include "store/core/ledger/numbers.h"
+#include "store/core/ledger/decisions/feed_restart.h"
+#include "store/core/ledger/decisions/numbers.h"
 #include "store/core/replica/checkpoint.h"
 #include "store/util/list.h"
 #include "store/util/merkle.h"

@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/core/ledger/decisions/lapse.h"
 #include "store/core/ledger/gaps.h"
 #include "store/core/ledger/imposed.h"
-#include "store/core/ledger/lapse.h"
 #include "store/core/ledger/priv.h"
 #include "store/core/ledger/rules.h"
 #include "store/util/append.h"

@@ -5,7 +5,7 @@
 #include "node/control/cli/client.h"
 #include "node/governance/governance.h"
 #include "node/governance/next_charter.h"
-#include "store/core/ledger/lapse.h"
+#include "store/core/ledger/decisions/lapse.h"
 #include "store/util/merkle.h"
 
 /* `charter sign|show|rotate|refresh|pin`. */

@@ -1,13 +1,13 @@
 
 #include "node/control/cli/cli.h"
-#include "node/control/cli/confirmation.h"
 #include "node/control/cli/client.h"
+#include "node/control/cli/confirmation.h"
 #include "node/control/render/record_text.h"
 #include "node/governance/admission.h"
 #include "node/governance/governance.h"
 #include "node/os/clock.h"
 #include "node/state/pending/work.h"
-#include "store/core/ledger/numbers.h"
+#include "store/core/ledger/decisions/numbers.h"
 
 /* `revoke`: ends or freezes a participant's feed, at the last version that is to count. */
 struct input {

@@ -3,7 +3,7 @@
 #include "node/control/cli/client.h"
 #include "node/governance/governance.h"
 #include "node/governance/takedowns.h"
-#include "store/core/ledger/numbers.h"
+#include "store/core/ledger/decisions/numbers.h"
 #include "store/core/ledger/rules.h"
 
 /* `takedown`: one content dropped and refused, everywhere by governors or on this node alone. */

@@ -7,7 +7,7 @@
 
 #include "node/state/home/record_file.h"
 #include "node/state/pending/work.h"
-#include "store/core/ledger/preview.h"
+#include "store/core/ledger/decisions/preview.h"
 #include "store/core/record/rule.h"
 #include "store/util/os/file.h"
 

@@ -16,8 +16,8 @@
 #include "node/control/cli/prompt.h"
 #include "node/governance/governance.h"
 #include "node/governance/identity.h"
+#include "store/core/ledger/decisions/numbers.h"
 #include "store/core/ledger/ledger.h"
-#include "store/core/ledger/numbers.h"
 
 enum { DEFAULT_WAIT_MS = 60 * 1000 };
 

@@ -13,7 +13,7 @@
 #include "node/governance/governance.h"
 #include "node/state/config/public_address.h"
 #include "node/state/home/node_operator.h"
-#include "store/core/ledger/feed_restart.h"
+#include "store/core/ledger/decisions/feed_restart.h"
 
 struct input {
     const char *verb, *node_key, *as, *region;

@@ -27,7 +27,7 @@
 #include "node/governance/signing.h"
 #include "node/state/pending/contacts.h"
 #include "node/state/pending/outbox.h"
-#include "store/core/ledger/lapse.h"
+#include "store/core/ledger/decisions/lapse.h"
 #include "store/core/proof/proof.h"
 
 enum { IDS_MAX = 256, SEND_URLS_MAX = 32 };

@@ -12,7 +12,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "store/core/ledger/lapse.h"
+#include "store/core/ledger/decisions/lapse.h"
 
 /* Appends the decisions that this review is about to submit: those that are complete, which means
  * that they have enough signatures. A readmission that the governor did not choose is "on hold",

@@ -5,7 +5,7 @@
 
 #include "node/control/cli/bundle.h"
 #include "node/control/cli/prompt.h"
-#include "store/core/ledger/lapse.h"
+#include "store/core/ledger/decisions/lapse.h"
 #include "store/util/os/file.h"
 
 /* The checks in this file read only regular files. A pipe can be read only once, so it is left

@@ -1,7 +1,7 @@
 #include "node/cmd/review/review_readmissions.h"
 
 #include "node/governance/review/review_queue.h"
-#include "store/core/ledger/preview.h"
+#include "store/core/ledger/decisions/preview.h"
 
 /* Marks as readmissions the participant's certificates that are newer than the revocation. `g`
  * numbers a participant's certificates, and a revocation covers those up to its own `g`. */

@@ -5,7 +5,7 @@
 
 #include "node/governance/records_age.h"
 #include "node/governance/summary/duplicates.h"
-#include "store/core/ledger/numbers.h"
+#include "store/core/ledger/decisions/numbers.h"
 
 /* Fills in the item's `duplicates` and `shared_site` as lines of text, and `conflicts` with the
  * same information as a JSON array. */

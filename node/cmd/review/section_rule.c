@@ -6,7 +6,7 @@
 #include "node/control/cli/confirmation.h"
 #include "node/governance/takedowns.h"
 #include "node/state/access/privacy_state.h"
-#include "store/core/ledger/numbers.h"
+#include "store/core/ledger/decisions/numbers.h"
 #include "store/core/ledger/rules.h"
 #include "store/core/rules/section.h"
 #include "store/util/pack.h"

@@ -17,7 +17,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/core/ledger/preview.h"
+#include "store/core/ledger/decisions/preview.h"
 #include "store/core/proof/proof.h"
 #include "store/core/replica/lifted_block.h"
 #include "store/derived/offers/issuers/issuers.h"

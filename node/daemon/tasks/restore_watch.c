@@ -8,7 +8,7 @@
 #include "node/state/home/foreign_heads.h"
 #include "node/state/home/keyfile.h"
 #include "node/state/home/restored.h"
-#include "store/core/ledger/feed_restart.h"
+#include "store/core/ledger/decisions/feed_restart.h"
 #include "store/core/ledger/imposed.h"
 #include "store/core/ledger/traits.h"
 

@@ -4,7 +4,7 @@
 #define FC_NODE_GOVERNANCE_SUMMARY_NO_EFFECT_H
 
 #include "node/control/cli/cli.h"
-#include "store/core/ledger/preview.h"
+#include "store/core/ledger/decisions/preview.h"
 
 /* Checks a record that is not submitted yet. If a later decision overrides it, prints why and
  * returns true. A record that merely repeats one in force gets a note, and the result is false. */

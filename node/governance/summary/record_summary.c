@@ -5,8 +5,8 @@
 
 #include "node/control/render/record_text.h"
 #include "node/os/terminal.h"
+#include "store/core/ledger/decisions/numbers.h"
 #include "store/core/ledger/imposed.h"
-#include "store/core/ledger/numbers.h"
 #include "store/core/record/rule.h"
 #include "store/core/rules/privacy.h"
 #include "store/util/date.h"

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "node/state/home/applications.h"
-#include "store/core/ledger/preview.h"
+#include "store/core/ledger/decisions/preview.h"
 
 enum fc_err fc_cosigned_merge(const struct fc_record *one, const struct fc_record *other,
                               struct fc_buf *out)

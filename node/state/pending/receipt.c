@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "node/state/home/hash_folder.h"
-#include "store/core/ledger/numbers.h"
+#include "store/core/ledger/decisions/numbers.h"
 #include "store/util/json/json.h"
 
 enum { TEXT_BYTES = 96 };

@@ -11,7 +11,7 @@
 #include "node/state/pending/charter_drafts.h"
 #include "node/state/pending/contacts.h"
 #include "node/state/pending/pairs.h"
-#include "store/core/ledger/preview.h"
+#include "store/core/ledger/decisions/preview.h"
 #include "store/util/append.h"
 #include "store/util/list.h"
 

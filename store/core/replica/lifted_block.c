@@ -1,6 +1,6 @@
 #include "store/core/replica/lifted_block.h"
 
-#include "store/core/ledger/preview.h"
+#include "store/core/ledger/decisions/preview.h"
 #include "store/core/ledger/rules.h"
 #include "store/core/record/part.h"
 

@@ -24,7 +24,7 @@
 #include "node/state/home/state_file.h"
 #include "node/state/home/token.h"
 #include "node/state/restricted/reading_keys.h"
-#include "store/core/ledger/feed_restart.h"
+#include "store/core/ledger/decisions/feed_restart.h"
 #include "store/util/append.h"
 #include "store/util/ascii.h"
 #include "store/util/date.h"

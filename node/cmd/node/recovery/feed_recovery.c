@@ -8,8 +8,8 @@
  * with which a restore announces a new node (replacement_node.c). */
 #include "node/cmd/node/recovery/internal.h"
 
-#include "store/core/ledger/feed_restart.h"
-#include "store/core/ledger/numbers.h"
+#include "store/core/ledger/decisions/feed_restart.h"
+#include "store/core/ledger/decisions/numbers.h"
 
 enum { RECOVERIES_PER_CERTIFICATE = 64 }; /* docs/reference/protocol.md, 11.5.3 */
 

@@ -7,7 +7,7 @@
 #include <cmocka.h>
 
 #include "sim/world/priv.h"
-#include "store/core/ledger/feed_restart.h"
+#include "store/core/ledger/decisions/feed_restart.h"
 #include "tests/support/inside.h"
 #include "tests/support/world.h"
 

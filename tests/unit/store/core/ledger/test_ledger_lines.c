@@ -7,7 +7,7 @@
 #include <cmocka.h>
 #include <string.h>
 
-#include "store/core/ledger/feed_restart.h"
+#include "store/core/ledger/decisions/feed_restart.h"
 #include "tests/support/ledger.h"
 #include "tests/support/ledger_heads.h"
 

@@ -5,10 +5,10 @@
  * `g` numbers the certificates that governors issue to a participant, and a revocation covers all
  * up to its own `g`. `r` numbers the recoveries, with which the participant itself replaces the
  * feed key. A governors' certificate (the base, r == 0) and its recoveries form a line. */
-#include "store/core/ledger/lapse.h"
+#include "store/core/ledger/decisions/lapse.h"
 
-#include "store/core/ledger/numbers.h"
-#include "store/core/ledger/preview.h"
+#include "store/core/ledger/decisions/numbers.h"
+#include "store/core/ledger/decisions/preview.h"
 #include "store/core/ledger/priv.h"
 #include "store/util/list.h"
 

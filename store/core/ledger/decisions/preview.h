@@ -1,7 +1,7 @@
 /* Predicts the effect that a proposed decision (a certificate, revocation or takedown) would have
  * if the governors signed it now. */
-#ifndef FC_STORE_CORE_LEDGER_PREVIEW_H
-#define FC_STORE_CORE_LEDGER_PREVIEW_H
+#ifndef FC_STORE_CORE_LEDGER_DECISIONS_PREVIEW_H
+#define FC_STORE_CORE_LEDGER_DECISIONS_PREVIEW_H
 
 #include "store/core/ledger/ledger.h"
 

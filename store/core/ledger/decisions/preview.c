@@ -2,7 +2,7 @@
  * `revocation`. A slot is a stored record, which `counts` if it is in force. Rules, such as the
  * block of a key and its lift, are takedowns with a tag in their reason
  * (store/core/record/rule.h). */
-#include "store/core/ledger/preview.h"
+#include "store/core/ledger/decisions/preview.h"
 
 #include <inttypes.h>
 #include <stdio.h>

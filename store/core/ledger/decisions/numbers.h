@@ -9,8 +9,8 @@
  * so a new number skips the numbers of lapsed records too, but only within a margin. Retired
  * governors can sign a lapsed record with any number, and could otherwise use up a whole
  * sequence. */
-#ifndef FC_STORE_CORE_LEDGER_NUMBERS_H
-#define FC_STORE_CORE_LEDGER_NUMBERS_H
+#ifndef FC_STORE_CORE_LEDGER_DECISIONS_NUMBERS_H
+#define FC_STORE_CORE_LEDGER_DECISIONS_NUMBERS_H
 
 #include "store/core/ledger/ledger.h"
 

@@ -1,6 +1,6 @@
-#include "store/core/ledger/feed_restart.h"
+#include "store/core/ledger/decisions/feed_restart.h"
 
-#include "store/core/ledger/numbers.h"
+#include "store/core/ledger/decisions/numbers.h"
 
 /* Returns how many incarnations of lapsed certificates a recovery may skip.
  *

@@ -1,8 +1,8 @@
 /* Retired governors cannot use up the numbers that new records need. */
 #include "tests/support/replica_case.h"
 
-#include "store/core/ledger/feed_restart.h"
-#include "store/core/ledger/numbers.h"
+#include "store/core/ledger/decisions/feed_restart.h"
+#include "store/core/ledger/decisions/numbers.h"
 #include "tests/support/governance.h"
 
 /* The first charter's governors, in test->fed, are then retired. */

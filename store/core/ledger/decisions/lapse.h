@@ -2,8 +2,8 @@
  * revocation or takedown. Each new charter has a carry list of the earlier decisions that stay in
  * force. Any other lapses, such as one that was signed after the list was drawn up. This module
  * finds those decisions, and prepares them for signing again. */
-#ifndef FC_STORE_CORE_LEDGER_LAPSE_H
-#define FC_STORE_CORE_LEDGER_LAPSE_H
+#ifndef FC_STORE_CORE_LEDGER_DECISIONS_LAPSE_H
+#define FC_STORE_CORE_LEDGER_DECISIONS_LAPSE_H
 
 #include "store/core/ledger/ledger.h"
 

@@ -4,7 +4,7 @@
  * A new number takes two searches. The first, with a `lapsed_max` of 0, finds the highest number in
  * force. The second includes lapsed records within a margin above that. For example, with g = 3 in
  * force and lapsed certificates with 4 and 9000, the next g is 5. */
-#include "store/core/ledger/numbers.h"
+#include "store/core/ledger/decisions/numbers.h"
 
 #include "store/core/ledger/priv.h"
 #include "store/core/record/rule.h"

@@ -6,8 +6,8 @@
  * version, and all that follow it, until the date comes. Only a new incarnation avoids the wait.
  *
  * A certificate's `floor` is the sequence number after which its incarnation starts. */
-#ifndef FC_STORE_CORE_LEDGER_FEED_RESTART_H
-#define FC_STORE_CORE_LEDGER_FEED_RESTART_H
+#ifndef FC_STORE_CORE_LEDGER_DECISIONS_FEED_RESTART_H
+#define FC_STORE_CORE_LEDGER_DECISIONS_FEED_RESTART_H
 
 #include "store/core/ledger/ledger.h"
 
