@@ -79,6 +79,8 @@ const struct fc_held *fc_ledger_charter_version(const struct fc_ledger *ledger, 
 const struct fc_held *fc_ledger_carry(const struct fc_ledger *ledger, uint64_t version);
 /* Whether a held charter commits to this list. */
 bool fc_ledger_commits_to(const struct fc_ledger *ledger, const struct fc_carry *carry);
+/* Whether the ascending `hashes` of a carry list contain `hash`. */
+bool fc_carry_contains(struct fc_span hashes, const struct fc_hash *hash);
 /* Any held record by hash; NULL. */
 const struct fc_held *fc_ledger_find(const struct fc_ledger *ledger, const struct fc_hash *hash);
 /* One whose hash begins so, or NULL. */

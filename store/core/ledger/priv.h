@@ -210,7 +210,7 @@ bool fc_roll_is_pinned(const struct roll *roll, const struct fc_hash *charter);
 /* Whether a pin chose a rival of this held charter, or of one before it. */
 bool fc_roll_excludes(const struct roll *roll, const struct slot *charter);
 
-/* store/core/ledger/decisions/carry_lists.c */
+/* store/core/ledger/carry_lists.c */
 enum fc_err fc_ledger_add_carry(const struct roll *roll, const struct slot *slot);
 /* Gives a charter its list, or a list to the charters that commit to it. */
 void fc_ledger_match(struct roll *roll, struct slot *slot);

@@ -26,9 +26,6 @@ enum fc_err fc_ledger_lapsed(const struct fc_ledger *ledger, struct fc_decisions
 enum fc_err fc_ledger_omitted(const struct fc_ledger *ledger, struct fc_span hashes,
                               struct fc_decisions *out);
 
-/* Whether the ascending `hashes` of a carry list contain `hash`. */
-bool fc_carry_contains(struct fc_span hashes, const struct fc_hash *hash);
-
 /* The held charter that a certificate, revocation or takedown names; NULL if there is none. */
 const struct fc_held *fc_ledger_charter_of(const struct fc_ledger *ledger,
                                            const struct fc_record *record);

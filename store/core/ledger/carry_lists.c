@@ -13,7 +13,6 @@
  * them with a pin (pins.h). */
 #include <string.h>
 
-#include "store/core/ledger/decisions/lapse.h"
 #include "store/core/ledger/priv.h"
 #include "store/util/merkle.h"
 #include "store/util/sorted.h"
