@@ -35,6 +35,20 @@ bool fc_span_contains(struct fc_span text, const char *part)
     return text.len > 0 && memmem(text.data, text.len, part, strlen(part));
 }
 
+bool fc_span_contains_short(struct fc_span text, const char *part, char rare)
+{
+    const size_t before = (size_t)(strchr(part, rare) - part);
+    for (size_t at = before; at < text.len; at++) {
+        const uint8_t *found = memchr(text.data + at, rare, text.len - at);
+        if (!found)
+            return false;
+        at = (size_t)(found - text.data);
+        if (fc_span_has_at(text, at - before, part))
+            return true;
+    }
+    return false;
+}
+
 bool fc_span_has_at(struct fc_span text, size_t at, const char *part)
 {
     return at <= text.len && fc_span_begins(fc_span_from(text, at), fc_span_str(part));

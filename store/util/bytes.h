@@ -45,6 +45,9 @@ static inline struct fc_span fc_span_head(struct fc_span text, size_t len)
 struct fc_span fc_span_take(struct fc_span *rest, char separator);
 
 bool fc_span_contains(struct fc_span text, const char *part);
+/* The same for a part of a few bytes in a long text, where memmem is slow. `rare` is a byte of the
+ * part that the text seldom has. */
+bool fc_span_contains_short(struct fc_span text, const char *part, char rare);
 bool fc_span_has_at(struct fc_span text, size_t at, const char *part);
 bool fc_span_ends(struct fc_span text, const char *suffix);
 /* Whether every byte is in `set`, which a NUL never is. True for an empty span. */

@@ -308,7 +308,7 @@ bool fc_label_may_be_in(struct fc_span document)
         document = fc_buf_span(&payload);
     const bool may_be_in = fc_span_contains(document, "LabelCredential") ||
                            fc_span_contains(document, "ompliance") ||
-                           fc_span_contains(document, "eyJ");
+                           fc_span_contains_short(document, "eyJ", 'J');
     fc_buf_finish(&payload);
     return may_be_in;
 }

@@ -72,6 +72,8 @@ static void spans_are_searched_within_their_bounds(void **state)
     const struct fc_span text = fc_span("abcd", 3);
     (void)state;
     assert_true(fc_span_contains(text, "bc") && !fc_span_contains(text, "cd"));
+    assert_true(fc_span_contains_short(fc_span_str("J eJ eyJ"), "eyJ", 'J'));
+    assert_false(fc_span_contains_short(fc_span_str("J jw jwt"), "jwt,", 'j'));
     assert_true(fc_span_has_at(text, 1, "bc") && !fc_span_has_at(text, 2, "cd"));
     assert_false(fc_span_has_at(text, 4, ""));
     assert_true(fc_span_ends(text, "abc") && !fc_span_ends(text, "b") &&
