@@ -33,8 +33,8 @@ file(GLOB_RECURSE web CONFIGURE_DEPENDS web/*)
 set(europe ${PROJECT_SOURCE_DIR}/sim/assets/europe.json)
 set(tables ${PROJECT_SOURCE_DIR}/store/index/analyser/facets.h
            ${PROJECT_SOURCE_DIR}/store/model/description/attributes.h
-           ${CMAKE_CURRENT_SOURCE_DIR}/http/i18n/search_layout.h
-           ${CMAKE_CURRENT_SOURCE_DIR}/http/i18n/page_tables.c)
+           ${CMAKE_CURRENT_SOURCE_DIR}/control/i18n/search_layout.h
+           ${CMAKE_CURRENT_SOURCE_DIR}/http/page/page_tables.c)
 set(web_out ${CMAKE_CURRENT_BINARY_DIR}/web)
 add_custom_command(
     OUTPUT ${web_out}/web_assets.inc ${web_out}/web_version.inc ${web_out}/index.html
@@ -44,7 +44,7 @@ add_custom_command(
     VERBATIM)
 add_custom_target(fc_web DEPENDS ${web_out}/web_assets.inc)
 add_dependencies(fc_node fc_web)
-set_source_files_properties(http/i18n/files.c PROPERTIES
+set_source_files_properties(control/i18n/files.c http/page/assets.c PROPERTIES
     OBJECT_DEPENDS "${web_out}/web_assets.inc;${web_out}/web_version.inc;${web_out}/index.html"
     COMPILE_DEFINITIONS "FC_WEB_FILES=\"${web_out}/web_assets.inc\";FC_WEB_VERSION_FILE=\"${web_out}/web_version.inc\"")
 foreach(package noble-hashes noble-ed25519)

@@ -1,4 +1,4 @@
-# Lists the files of the page for node/http/i18n/files.c, and writes the page itself with the version of them all
+# Lists the files of the page for node/control/i18n/files.c, and writes the page itself with the version of them all
 # in its links: a file of one version is never asked for by a page of another.
 #   cmake -D WEB=... -D EUROPE=... -D TABLES=... -D OUT=... -P web_assets.cmake
 cmake_minimum_required(VERSION 4.4)

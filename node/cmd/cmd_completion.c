@@ -83,9 +83,16 @@ static enum fc_exit completion(struct fc_cli *cli, int argc, char **argv)
     return FC_EXIT_OK;
 }
 
+static const struct fc_subcommand subcommands[] = {
+    {"bash", "Print the script for bash, which is the default", ""},
+    {"zsh", "Print the script for zsh", ""},
+    {"fish", "Print the script for fish", ""},
+    {"words -- WORD...", "Print what the last word may become; the scripts call this", ""},
+    {0}};
+
 const struct fc_command fc_command_completion = {
     .name = "completion",
-    .args = "[bash | zsh | fish | words -- WORD...]",
+    .subcommands = subcommands,
     .summary = "Print a shell's completion script",
     .help = "The default shell is bash. Packages install all three scripts where the shells find "
             "them.\n\n"
@@ -95,5 +102,6 @@ const struct fc_command fc_command_completion = {
     .example = "fedcat completion fish > ~/.config/fish/completions/fedcat.fish",
     .options = options,
     .check = check,
+    .refuses_json = true,
     .run = completion,
 };

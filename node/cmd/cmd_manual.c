@@ -1,6 +1,7 @@
 #include <string.h>
 
 #include "node/control/cli/cli.h"
+#include "node/control/cli/subcommands.h"
 
 /* `manual`: the manual page, from the table of commands, so that it cannot say anything else than
  * --help. */
@@ -52,10 +53,13 @@ static void print_command(const struct fc_command *command)
 {
     fputs(".SS \"fedcat ", stdout);
     roff(command->name);
-    if (command->args) {
+    struct fc_buf usage = {0};
+    fc_command_usage(command, " | ", &usage);
+    if (usage.len > 1 && !usage.failed) {
         putchar(' ');
-        roff(command->args);
+        roff((const char *)usage.data);
     }
+    fc_buf_finish(&usage);
     fputs("\"\n", stdout);
     roff(command->summary);
     fputs(".\n", stdout);
@@ -102,5 +106,6 @@ const struct fc_command fc_command_manual = {
     .summary = "Print the manual page",
     .help = "The output is in man(7) format. Packages install it as fedcat(1).",
     .example = "fedcat manual | man -l -",
+    .refuses_json = true,
     .run = manual,
 };

@@ -34,6 +34,7 @@
     ROW(source, PUBLISH, true)                                                                     \
     ROW(delete, PUBLISH, true)                                                                     \
     ROW(group, PUBLISH, true)                                                                      \
+    ROW(submit, PUBLISH, true)                                                                     \
     ROW(set_status, PUBLISH, false)                                                                \
     ROW(register, PUBLISH, false)                                                                  \
     ROW(reading_key, PUBLISH, false)                                                               \
@@ -75,8 +76,7 @@
     ROW(reindex, RECOVER, false)                                                                   \
     ROW(applications, PLUMBING, false)                                                             \
     ROW(admit, PLUMBING, false)                                                                    \
-    ROW(cosign, PLUMBING, false)                                                                   \
-    ROW(submit, PLUMBING, false)
+    ROW(cosign, PLUMBING, false)
 
 #define DECLARE(name, ...) extern const struct fc_command fc_command_##name;
 FC_COMMANDS(DECLARE)

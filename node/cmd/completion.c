@@ -1,5 +1,4 @@
-/* Finds the completions of a word from the tables of commands, options and search filters.
- * Subcommands have no table, and are read from their command's usage line. */
+/* Finds the completions of a word from the tables of commands, options and search filters. */
 #include "node/cmd/completion.h"
 
 #include <string.h>
@@ -75,17 +74,6 @@ static void offer_filters(const char *typed)
         offer(typed, "", fc_span_str(fc_query_field_name((enum fc_query_field)field)), ":");
 }
 
-/* Takes the next form from a usage line, such as "save ID" from "[list | save ID | drop ID]". */
-static struct fc_span take_form(const char **usage)
-{
-    const char *start = *usage + strspn(*usage, "[ |");
-    const char *end = strstr(start, " | ");
-    if (!end)
-        end = start + strlen(start);
-    *usage = end;
-    return fc_span(start, (size_t)(end - start));
-}
-
 /* Returns the subcommands that this form allows next, such as "add|remove". The result is empty if
  * the arguments so far do not match the form, or if its next word is a placeholder such as "ID". */
 static struct fc_span next_subcommands(const struct line *line, struct fc_span form)
@@ -99,14 +87,12 @@ static struct fc_span next_subcommands(const struct line *line, struct fc_span f
     return word;
 }
 
-/* The subcommands are the lower-case words in the command's usage line. Returns whether a
- * subcommand can come next, even if none begins with `typed`. */
+/* Returns whether a subcommand can come next, even if none begins with `typed`. */
 static bool offer_subcommands(const struct line *line, const char *typed)
 {
     struct fc_span previous = fc_span_str("");
-    const char *usage = line->command->args;
-    while (usage && *usage) {
-        struct fc_span names = next_subcommands(line, take_form(&usage));
+    for (const struct fc_subcommand *at = line->command->subcommands; at && at->form; at++) {
+        struct fc_span names = next_subcommands(line, fc_span_str(at->form));
         /* The forms of one subcommand are adjacent, so this is enough to offer it only once. */
         if (names.len == 0 || fc_span_eq(names, previous))
             continue;

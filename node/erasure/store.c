@@ -1,12 +1,13 @@
 /* Asks the node to erase removed text in its database, index and journal. */
 #include <unistd.h>
 
+#include "node/control/cli/answer.h"
 #include "node/control/cli/client.h"
 #include "node/erasure/internal.h"
 
 enum { POLL_US = 100 * 1000 };
 
-/* Sends the request until the reply, [ticket, done], says that scrubbing is done. Ticket 0 starts
+/* Sends the request until the reply says that scrubbing is done. Ticket 0 starts
  * it. A running node scrubs in the background and returns a ticket to poll with. If the node is
  * stopped, the work is done within the first call. */
 static enum fc_err scrub(struct fc_client *client)
@@ -14,16 +15,13 @@ static enum fc_err scrub(struct fc_client *client)
     uint64_t ticket = 0;
     for (;;) {
         struct fc_buf arguments = {};
-        struct fc_unpack in;
+        struct fc_json_value *answer;
         fc_pack_array(&arguments, 1);
         fc_pack_uint(&arguments, ticket);
-        enum fc_err err = fc_client_call(client, FC_VERB_SCRUB, &arguments, &in);
-        if (err != FC_OK)
-            return err;
-        fc_unpack_array(&in, 2, 2);
-        ticket = fc_unpack_uint(&in, UINT64_MAX);
-        bool done = fc_unpack_uint(&in, 1) == 1;
-        err = fc_unpack_end(&in);
+        const enum fc_err err = fc_client_answer(client, FC_VERB_SCRUB, &arguments, &answer);
+        const bool done = fc_json_bool_of(answer, "done");
+        ticket = fc_json_uint_of(answer, "ticket");
+        fc_json_free(answer);
         if (err != FC_OK || done)
             return err;
         usleep(POLL_US);

@@ -15,7 +15,8 @@ struct fc_admission {
     /* The quotas for entries, document bytes, operations per delta and nodes, and the certificate's
      * validity in days. */
     uint64_t entries, bytes, ops, nodes, days;
-    /* Restart the feed after this version (store/core/ledger/decisions/feed_restart.h); 0 continues it. */
+    /* Restart the feed after this version (store/core/ledger/decisions/feed_restart.h); 0 continues
+     * it. */
     fc_version restart_after;
 };
 

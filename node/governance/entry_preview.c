@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "node/control/cli/rules_client.h"
+#include "node/control/cli/rules/rules_client.h"
 #include "node/governance/issuers_proposal.h"
 #include "node/governance/member_section_proposal.h"
 #include "node/governance/summary/ruleset_proposal.h"

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_GOVERNANCE_ISSUERS_PROPOSAL_H
 #define FC_NODE_GOVERNANCE_ISSUERS_PROPOSAL_H
 
-#include "node/control/cli/issuers_client.h"
+#include "node/control/cli/rules/issuers_client.h"
 
 /* A new list of trusted issuers is proposed in a special takedown record, called a rule
  * (store/core/record/rule.h). Returns whether `takedown` is such a proposal. If so, its

@@ -1,6 +1,6 @@
 #include "node/governance/takedowns.h"
 
-#include "node/control/cli/rules_client.h"
+#include "node/control/cli/rules/rules_client.h"
 #include "store/core/ledger/rules.h"
 #include "store/core/rules/privacy.h"
 

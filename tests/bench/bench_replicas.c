@@ -6,7 +6,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "node/control/rpc/search/search_request.h"
+#include "node/control/cli/answer.h"
+#include "node/control/cli/client_status.h"
+#include "node/control/rpc/search/arguments.h"
 #include "node/control/rpc/write_request.h"
 #include "node/os/clock.h"
 #include "store/util/pack.h"
@@ -113,12 +115,10 @@ static void figure(struct bench *bench, const char *name, const char *suffix, do
 /* A new node builds its index after the sync. */
 static void await_index(struct daemon *daemon)
 {
-    struct fc_message_status status = {0};
+    struct fc_client_status status = {0};
     while (!status.index_ready) {
-        struct fc_unpack in;
         usleep(20000);
-        bench_check(fc_client_call(daemon->client, FC_VERB_STATUS, NULL, &in), "status");
-        fc_message_get_status(&in, &status);
+        bench_check(fc_client_status(daemon->client, &status), "status");
     }
 }
 
@@ -200,15 +200,15 @@ static bool visible(struct federation *fed, const struct fc_hash *participant,
 static bool found(struct federation *fed, uint64_t number)
 {
     struct fc_buf arguments = {0};
-    struct fc_unpack in;
+    struct fc_json_value *answer;
     char word[16];
     snprintf(word, sizeof word, "%06x", (unsigned)number);
-    const struct fc_search_request request = {
+    const struct fc_search_arguments request = {
         .text = fc_span_str(word), .limit = 20, .demands_all_words = true};
-    fc_search_request_pack(&request, &arguments);
-    bench_check(fc_client_call(fed->b.client, FC_VERB_SEARCH, &arguments, &in), "searching at b");
-    fc_unpack_array(&in, FC_SEARCH_RESPONSE_FIELDS, FC_SEARCH_RESPONSE_FIELDS);
-    uint64_t total = fc_unpack_uint(&in, UINT64_MAX);
+    fc_search_arguments_pack(&request, &arguments);
+    bench_check(fc_client_answer(fed->b.client, FC_VERB_SEARCH, &arguments, &answer), "searching at b");
+    const uint64_t total = fc_json_uint_of(answer, "total");
+    fc_json_free(answer);
     return total > 0;
 }
 

@@ -11,6 +11,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "node/control/cli/answer.h"
+
 static unsigned free_port(void)
 {
     struct sockaddr_in address = {.sin_family = AF_INET, .sin_addr = {htonl(INADDR_LOOPBACK)}};
@@ -219,15 +221,13 @@ void daemon_open(struct daemon *daemon)
 
 struct fc_digest daemon_digest(struct daemon *daemon)
 {
-    struct fc_digest digest = {0};
-    struct fc_unpack in;
-    bench_check(fc_client_call(daemon->client, FC_VERB_DIGEST, NULL, &in), "digest");
-    fc_unpack_array(&in, 4, 4);
-    fc_unpack_fixed(&in, digest.hash.b, 32);
-    digest.feeds = fc_unpack_uint(&in, UINT64_MAX);
-    digest.entries = fc_unpack_uint(&in, UINT64_MAX);
-    digest.bytes = fc_unpack_uint(&in, UINT64_MAX);
-    bench_check(fc_unpack_end(&in), "digest");
+    struct fc_json_value *answer;
+    bench_check(fc_client_answer(daemon->client, FC_VERB_DIGEST, NULL, &answer), "digest");
+    const struct fc_digest digest = {.hash = fc_json_hash_of(answer, "digest"),
+                                     .feeds = fc_json_uint_of(answer, "feeds"),
+                                     .entries = fc_json_uint_of(answer, "entries"),
+                                     .bytes = fc_json_uint_of(answer, "bytes")};
+    fc_json_free(answer);
     return digest;
 }
 

@@ -24,8 +24,6 @@ static void start(void)
 static void read_answers(struct fc_span bytes)
 {
     struct fc_unpack in;
-    struct fc_message_status status;
-    struct fc_message_peer peer;
     struct fc_message_entry entry;
     struct fc_message_participant participant;
     struct fc_op op;
@@ -36,10 +34,6 @@ static void read_answers(struct fc_span bytes)
     enum fc_verb verb;
     (void)!fc_service_parse(bytes, &verb, &body);
     (void)!fc_service_read(bytes, &code, &text, &body);
-    fc_unpack_init(&in, bytes);
-    fc_message_get_status(&in, &status);
-    fc_unpack_init(&in, bytes);
-    fc_message_get_peer(&in, &peer);
     fc_unpack_init(&in, bytes);
     fc_message_get_entry(&in, &entry);
     fc_unpack_init(&in, bytes);

@@ -135,3 +135,15 @@ enum fc_err fc_test_home_author(struct fc_test_home *home, enum fc_verb verb, co
                                    .prepares = verb == FC_VERB_PREPARE};
     return fc_test_home_call(home, fc_write_pack(&write, &arguments), &arguments, body);
 }
+
+struct fc_json_value *fc_test_home_answer(struct fc_test_home *home, enum fc_verb verb,
+                                          struct fc_buf *arguments)
+{
+    struct fc_unpack body;
+    struct fc_json_value *answer;
+    if (fc_test_home_call(home, verb, arguments, &body) != FC_OK ||
+        fc_json_parse(fc_span(body.data, body.len), &answer, NULL) != FC_OK) {
+        abort();
+    }
+    return answer;
+}

@@ -4,6 +4,7 @@
 #define FC_TESTS_SUPPORT_HOME_H
 
 #include "node/control/cli/client.h"
+#include "store/util/json/members.h"
 #include "tests/support/keys.h"
 
 struct fc_test_home {
@@ -31,5 +32,9 @@ enum fc_err fc_test_home_call(struct fc_test_home *home, enum fc_verb verb,
 /* AUTHOR or PREPARE with one put (content not NULL) or delete; NULL key: a heartbeat. */
 enum fc_err fc_test_home_author(struct fc_test_home *home, enum fc_verb verb, const char *key,
                                 const char *content, struct fc_unpack *body);
+
+/* Asks with a verb that must succeed and answer with JSON. The caller frees the answer. */
+struct fc_json_value *fc_test_home_answer(struct fc_test_home *home, enum fc_verb verb,
+                                          struct fc_buf *arguments);
 
 #endif

@@ -437,6 +437,12 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status != FC_EXIT_OK)
         return status;
+    if (cli->json && input.output_format && input.output_format != JSON_LD) {
+        fc_cli_warn(cli, "--json means --to jsonld: leave out one of the two options");
+        return FC_EXIT_USAGE;
+    }
+    if (cli->json)
+        input.output_format = JSON_LD;
     if (fc_context_folder(cli, &folder) != FC_OK)
         return cli->status;
 

@@ -34,11 +34,28 @@ static void print_description(const char *text)
     putchar('\n');
 }
 
+static enum fc_exit print_json(struct fc_cli *cli)
+{
+    struct fc_json *json = fc_json_create();
+    fc_json_array(json, nullptr);
+    for (unsigned field = FC_QUERY_NAME; field < FC_QUERY_FIELDS; field++) {
+        fc_json_object(json, nullptr);
+        fc_json_text(json, "name", fc_query_field_name((enum fc_query_field)field));
+        fc_json_text(json, "description", fc_filter_syntaxes[field].description);
+        fc_json_text(json, "example", fc_filter_syntaxes[field].example);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+    return fc_cli_print_json(cli, json);
+}
+
 static enum fc_exit filters(struct fc_cli *cli, int argc, char **argv)
 {
     const enum fc_exit status = fc_cli_parse(cli, argc, argv, nullptr);
     if (status != FC_EXIT_OK)
         return status;
+    if (cli->json)
+        return print_json(cli);
     puts("Write a filter as NAME:VALUE. Put a query with < or > in quotes:\n"
          "fedcat search 'vcpu:>=8 monthly:<50EUR'");
     /* The loop skips FC_QUERY_ANY, which has no description. */

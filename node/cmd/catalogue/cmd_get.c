@@ -4,12 +4,12 @@
 #include "node/control/cli/client.h"
 #include "node/control/cli/client_offers.h"
 #include "node/control/cli/output_files.h"
-#include "node/control/cli/rules_client.h"
-#include "node/control/cli/signature.h"
+#include "node/control/cli/rules/rules_client.h"
+#include "node/control/cli/rules/signature.h"
 #include "node/control/cli/verdict_text.h"
 #include "node/control/render/description.h"
 #include "node/control/render/show.h"
-#include "node/http/rows/fact_rows.h"
+#include "node/control/rows/fact_rows.h"
 #include "node/os/clock.h"
 #include "store/core/record/restricted.h"
 #include "store/util/config/option.h"
@@ -230,12 +230,13 @@ static enum fc_exit print(struct fc_cli *cli, struct fc_client *client, struct f
         fc_cli_warn(cli, "%s: the entry exists, but its content has not been received yet",
                     input->key);
         status = FC_EXIT_MISSING;
-    } else if (err == FC_OK && (input->about || input->urls)) {
+    } else if (err == FC_OK && !cli->json && (input->about || input->urls)) {
         status = print_text(found, input, fc_buf_span(&content));
     } else if (err == FC_OK) {
         err = fc_output_write(cli, NULL, input->out ? input->out : "-", fc_buf_span(&content),
                               found->entry.opened ? 0600 : 0644);
-        status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", input->out);
+        status = err == FC_OK ? fc_cli_wrote(cli, FC_EXIT_OK, input->out)
+                              : fc_cli_fail(cli, err, "%s", input->out);
     } else {
         status = fc_client_fail(cli, client, err, input->key);
     }

@@ -416,12 +416,12 @@ static enum fc_exit bring_in(struct work *work, const struct input *input)
  * and undo them. */
 static enum fc_exit check_feed_is_current(const struct work *work)
 {
-    struct fc_buf report = {0};
-    if (fc_restored_pending(&work->cli->home))
-        fc_key_report_fetch(work->publisher.client, &report);
-    const bool is_behind = fc_key_report_has(fc_buf_span(&report), &work->publisher.participant,
-                                             FC_KEY_REASON_FEED_BEHIND);
-    fc_buf_finish(&report);
+    if (!fc_restored_pending(&work->cli->home))
+        return FC_EXIT_OK;
+    struct fc_json_value *report = fc_client_report(work->publisher.client, FC_VERB_KEY_PROBLEMS);
+    const bool is_behind =
+        fc_key_report_has(report, &work->publisher.participant, FC_KEY_REASON_FEED_BEHIND);
+    fc_json_free(report);
     if (!is_behind)
         return FC_EXIT_OK;
     fc_cli_warn(work->cli, "nothing was imported: %s",
@@ -437,7 +437,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     char *folder = NULL;
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status == FC_EXIT_OK && input.template)
-        return fc_export_template(cli, input.paths[0], input.sheet.language);
+        return fc_cli_wrote(cli, fc_export_template(cli, input.paths[0], input.sheet.language),
+                            input.paths[0]);
     if (status == FC_EXIT_OK && fc_context_folder(cli, &folder) != FC_OK)
         status = cli->status;
     work.catalogue.contexts.folder = folder;

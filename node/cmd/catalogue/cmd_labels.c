@@ -3,14 +3,12 @@
 #include <inttypes.h>
 
 #include "node/cmd/node/reindex.h"
+#include "node/control/cli/answer.h"
 #include "node/control/cli/client_offers.h"
 #include "node/control/cli/client_restricted.h"
 #include "node/control/cli/default_participant.h"
-#include "node/control/render/attestations.h"
 #include "node/control/render/label_text.h"
-#include "node/os/clock.h"
 #include "node/os/terminal.h"
-#include "node/state/home/certificate_expiry.h"
 #include "store/util/date.h"
 
 struct input {
@@ -29,11 +27,9 @@ struct listing {
     struct fc_cli *cli;
     struct fc_client *client;
     struct fc_hash participant;
-    /* `restricted` is set during the second pass, which lists the restricted offers. */
-    bool only_problems, restricted;
-    uint64_t now_ms, shown;
+    bool only_problems;
+    uint64_t shown;
     struct fc_json *json; /* the JSON output being built, or NULL to print text */
-    struct fc_arena arena;
 };
 
 /* -- one offer --------------------------------------------------------------------------------- */
@@ -44,123 +40,75 @@ static void print_text(const char *prefix, const char *text)
     fc_terminal_put_unwrapped(stdout, fc_span_str(text ? text : "(unknown)"));
 }
 
-static void print_caveats(unsigned caveats)
+static void print_caveats(const struct fc_json_value *names)
 {
-    for (unsigned i = 0; i < FC_CAVEATS; i++)
-        if (caveats >> i & 1)
-            print_text("\n           ", fc_caveat_explanation((enum fc_caveat)i));
+    for (size_t i = 0; i < fc_json_count(names); i++)
+        for (unsigned caveat = 0; caveat < FC_CAVEATS; caveat++)
+            if (strcmp(fc_json_as_text(fc_json_at(names, i)), fc_caveat_name(caveat)) == 0)
+                print_text("\n           ", fc_caveat_explanation(caveat));
 }
 
-static void print_attestation(const struct fc_attestation *attestation, uint64_t now_ms)
+static void print_attestation(const struct fc_json_value *attestation)
 {
-    char date[FC_DATE_TEXT_BYTES], text[FC_LABEL_TEXT_BYTES];
-    printf("  %-8s", fc_attestation_state_name(fc_attestation_state(attestation, now_ms)));
-    print_text(" ", attestation->scheme ? attestation->scheme->name : "A label");
-    print_text(" from ", attestation->issuer_name ? attestation->issuer_name : attestation->issuer);
-    if (attestation->mirror.url)
-        print_text(", copied by ", attestation->mirror.keeper);
+    const char *scheme = fc_json_get_text(attestation, "text");
+    const char *issuer = fc_json_get_text(attestation, "issuer_name");
+    const struct fc_json_value *mirror = fc_json_get(attestation, "mirror");
+    const uint64_t until_ms = fc_json_time_of(attestation, "valid_until");
+    const bool is_label =
+        fc_json_text_is(attestation, "kind", fc_attestation_kind_name(FC_ATTESTATION_LABEL));
+    char date[FC_DATE_TEXT_BYTES];
+    printf("  %-8s", fc_json_text_of(attestation, "state"));
+    print_text(" ", scheme ? scheme : "A label");
+    print_text(" from ", issuer ? issuer : fc_json_get_text(attestation, "issuer"));
+    if (mirror)
+        print_text(", copied by ", fc_json_get_text(mirror, "participant_name"));
     /* Print the last valid moment, so that a register's last day is not shown as the next. */
-    if (attestation->until_ms > 0)
-        printf(", until %s", fc_date_text(attestation->until_ms - 1, date));
-    print_text(attestation->kind == FC_ATTESTATION_LABEL ? "\n           label "
-                                                         : "\n           register row ",
-               attestation->key);
-    if (fc_label_explanation(attestation, now_ms, text))
-        print_text("\n           ", text);
+    if (until_ms > 0)
+        printf(", until %s", fc_date_text(until_ms - 1, date));
+    print_text(is_label ? "\n           label " : "\n           register row ",
+               fc_json_get_text(attestation, "key"));
+    if (fc_json_has(attestation, "explanation"))
+        print_text("\n           ", fc_json_text_of(attestation, "explanation"));
     else
-        print_caveats(fc_attestation_caveats(attestation, now_ms));
+        print_caveats(fc_json_get(attestation, "caveats"));
     (void)putchar('\n');
 }
 
-static void write_offer_json(const struct listing *listing, const char *key,
-                             struct fc_attestations attestations)
+static void show_offer(struct listing *listing, const struct fc_json_value *offer)
 {
-    struct fc_json *json = listing->json;
-    fc_json_object(json, nullptr);
-    fc_json_text(json, "key", key[0] ? key : nullptr);
-    fc_json_bool(json, "restricted", listing->restricted);
-    fc_json_array(json, "attestations");
-    for (uint32_t i = 0; i < attestations.count; i++) {
-        char text[FC_LABEL_TEXT_BYTES];
-        fc_json_object(json, nullptr);
-        fc_attestation_members_json(json, &attestations.items[i], listing->now_ms);
-        fc_json_text(json, "explanation",
-                     fc_label_explanation(&attestations.items[i], listing->now_ms, text));
-        fc_json_end(json);
-    }
-    fc_json_end(json);
-    fc_json_end(json);
-}
-
-static bool has_problem(struct fc_attestations attestations, uint64_t now_ms)
-{
-    for (uint32_t i = 0; i < attestations.count; i++) {
-        const struct fc_attestation *attestation = &attestations.items[i];
-        if (fc_attestation_state(attestation, now_ms) != FC_ATTESTATION_CURRENT ||
-            (attestation->until_ms > 0 && fc_expiry_soon(attestation->until_ms, now_ms)))
-            return true;
-    }
-    return false;
-}
-
-/* Reads one [key, attestations] pair and prints it. An empty key stands for the participant
- * itself. */
-static enum fc_err show_offer(struct listing *listing, struct fc_unpack *in)
-{
-    struct fc_attestations attestations;
-    fc_arena_clear(&listing->arena);
-    fc_unpack_array(in, 2, 2);
-    const char *key = fc_arena_copy(&listing->arena, fc_unpack_bin(in, FC_KEY_BYTES_MAX));
-    const struct fc_span packed = fc_unpack_bin(in, FC_RESPONSE_BYTES_MAX);
-    if (!key)
-        return FC_E_NOMEM;
-    const enum fc_err err = fc_attestations_unpack(packed, &listing->arena, &attestations);
-    if (err != FC_OK || attestations.count == 0 ||
-        (listing->only_problems && !has_problem(attestations, listing->now_ms)))
-        return err;
-
+    const char *key = fc_json_get_text(offer, "key");
+    const struct fc_json_value *attestations = fc_json_get(offer, "attestations");
     listing->shown++;
     if (listing->json) {
-        write_offer_json(listing, key, attestations);
-        return FC_OK;
+        fc_json_copy(listing->json, nullptr, offer);
+        return;
     }
-    print_text("", key[0] ? key : "The participant itself");
-    (void)puts(listing->restricted ? "  (restricted)" : "");
-    for (uint32_t i = 0; i < attestations.count; i++)
-        print_attestation(&attestations.items[i], listing->now_ms);
-    return FC_OK;
+    print_text("", key ? key : "The participant itself");
+    (void)puts(fc_json_bool_of(offer, "restricted") ? "  (restricted)" : "");
+    for (size_t i = 0; i < fc_json_count(attestations); i++)
+        print_attestation(fc_json_at(attestations, i));
 }
 
 /* -- all offers -------------------------------------------------------------------------------- */
 
-/* Requests the offers page by page and shows them. `source` and `position` are an opaque cursor. */
 static enum fc_err show_pages(struct listing *listing)
 {
-    uint64_t source = 0, position = 0;
-    enum fc_err err = FC_OK;
-    for (bool more = true; more && err == FC_OK;) {
+    struct fc_json_value *page = nullptr;
+    enum fc_err err;
+    do {
         struct fc_buf arguments = {};
-        struct fc_unpack in;
-        fc_pack_array(&arguments, 3);
+        fc_pack_array(&arguments, 4);
         fc_message_put_hash(&arguments, &listing->participant);
-        fc_pack_uint(&arguments, source);
-        fc_pack_uint(&arguments, position);
-        err = fc_client_call(listing->client, FC_VERB_LABELS, &arguments, &in);
-        if (err != FC_OK)
-            break;
-
-        /* The reply is [offers, more, source, position]; the last two are the cursor of the next
-         * page. */
-        fc_unpack_array(&in, 4, 4);
-        const uint32_t count = fc_unpack_array(&in, 0, UINT32_MAX);
-        for (uint32_t i = 0; i < count && err == FC_OK && in.err == FC_OK; i++)
-            err = show_offer(listing, &in);
-        more = fc_unpack_uint(&in, 1) == 1;
-        source = fc_unpack_uint(&in, UINT32_MAX);
-        position = fc_unpack_uint(&in, UINT32_MAX);
-        if (err == FC_OK)
-            err = fc_unpack_end(&in);
-    }
+        fc_pack_uint(&arguments, listing->only_problems);
+        fc_pack_uint(&arguments, fc_json_uint_of(page, "view"));
+        fc_pack_uint(&arguments, fc_json_uint_of(page, "position"));
+        fc_json_free(page);
+        err = fc_client_answer(listing->client, FC_VERB_LABELS, &arguments, &page);
+        const struct fc_json_value *offers = fc_json_get(page, "offers");
+        for (size_t i = 0; i < fc_json_count(offers); i++)
+            show_offer(listing, fc_json_at(offers, i));
+    } while (fc_json_bool_of(page, "more"));
+    fc_json_free(page);
     return err;
 }
 
@@ -179,7 +127,6 @@ static bool show_restricted(struct listing *listing)
     enum fc_err err =
         fc_client_own_offers(listing->client, &listing->participant, stop_at_first, nullptr);
     if (err == FC_E_KNOWN) {
-        listing->restricted = true;
         /* Repeat the request with the participant's reading key, which opens those offers. */
         fc_client_set_reader(listing->client, &listing->participant);
         err = show_pages(listing);
@@ -190,23 +137,14 @@ static bool show_restricted(struct listing *listing)
     return err == FC_OK;
 }
 
-/* Returns how many offers the node has yet to check for labels, or 0 if it does not say. */
-static uint64_t count_pending(struct fc_client *client)
-{
-    struct fc_unpack in;
-    if (fc_client_call(client, FC_VERB_PENDING_OFFERS, nullptr, &in) != FC_OK)
-        return 0;
-    fc_unpack_array(&in, 1, 1);
-    return fc_unpack_uint(&in, UINT64_MAX);
-}
-
 static enum fc_exit show_all(struct listing *listing)
 {
     struct fc_cli *cli = listing->cli;
     struct fc_json *json = listing->json;
     /* Give the node a moment to check the offers that were just published. */
     fc_client_await_offers(listing->client, FC_AWAIT_LABELS_US);
-    const uint64_t pending = count_pending(listing->client);
+    uint64_t pending;
+    (void)!fc_client_pending_offers(listing->client, &pending);
 
     /* The fc_json functions do nothing if `json` is NULL. */
     fc_json_object(json, nullptr);
@@ -248,11 +186,8 @@ static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *pars
     const enum fc_err err = fc_reindex_if_outdated(cli, client);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "cannot rebuild the search index");
-    listing.now_ms = fc_clock_wall_ms();
     listing.json = cli->json ? fc_json_create() : nullptr;
-    status = show_all(&listing);
-    fc_arena_finish(&listing.arena);
-    return status;
+    return show_all(&listing);
 }
 
 const struct fc_command fc_command_labels = {

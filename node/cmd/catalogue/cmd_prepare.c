@@ -225,12 +225,15 @@ static enum fc_exit prepare_all(struct fc_cli *cli, struct fc_client *client, vo
     if (!work.prepared) {
         fc_cli_note(cli, "nothing to sign%s",
                     work.faults ? "" : ": the feed already contains all of this");
-        return has_held ? FC_EXIT_PARTLY : work.faults ? FC_EXIT_USAGE : FC_EXIT_OK;
+        if (has_held || work.faults)
+            return has_held ? FC_EXIT_PARTLY : FC_EXIT_USAGE;
+        return fc_cli_done(cli, FC_EXIT_OK, "file", NULL);
     }
     fc_cli_note(cli,
                 "%s: sign it on the machine with the key (fedcat sign), then run fedcat review",
                 input->out);
-    return work.faults ? FC_EXIT_PARTLY : FC_EXIT_OK;
+    const enum fc_exit status = fc_cli_wrote(cli, FC_EXIT_OK, input->out);
+    return status == FC_EXIT_OK && work.faults ? FC_EXIT_PARTLY : status;
 }
 
 const struct fc_command fc_command_prepare = {
@@ -379,7 +382,7 @@ static enum fc_exit run_sign(struct fc_cli *cli, int argc, char **argv)
     }
     status = sign_file(cli, &input, key_path);
     free(key_path);
-    return status;
+    return fc_cli_wrote(cli, status, input.out);
 }
 
 const struct fc_command fc_command_sign = {

@@ -4,6 +4,7 @@
 
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
+#include "node/control/cli/client_status.h"
 #include "node/control/cli/output_files.h"
 #include "node/control/proofs/receipt_client.h"
 #include "node/control/render/show.h"
@@ -122,7 +123,7 @@ static enum fc_exit prepare_query(struct fc_cli *cli, struct fc_client *client,
                                   const struct input *input, struct fc_buf *headers,
                                   struct fc_receipt_query *query)
 {
-    struct fc_message_status node;
+    struct fc_client_status node;
     enum fc_err err = fc_client_status(client, &node);
     if (err != FC_OK) {
         return fc_client_fail(cli, client, err, "cannot read this node's status");
@@ -219,7 +220,7 @@ static enum fc_exit prove_with_receipts(struct fc_cli *cli, struct fc_client *cl
 static void describe(const struct fc_cli *cli, struct fc_client *client, const char *path,
                      struct fc_span bytes)
 {
-    struct fc_message_status node;
+    struct fc_client_status node;
     struct fc_proof proof;
     if (fc_client_status(client, &node) != FC_OK ||
         fc_proof_check(bytes, &node.federation, fc_verifier_plain(), &proof) != FC_OK) {
@@ -239,12 +240,15 @@ static void describe(const struct fc_cli *cli, struct fc_client *client, const c
 static enum fc_exit save(struct fc_cli *cli, struct fc_client *client, const char *path,
                          struct fc_span proof)
 {
+    if (fc_cli_check_data_output(cli, path) != FC_EXIT_OK) {
+        return FC_EXIT_USAGE;
+    }
     enum fc_err err = fc_output_write(cli, NULL, path ? path : "-", proof, 0644);
     if (err != FC_OK) {
         return fc_cli_fail(cli, err, "%s", path ? path : "proof");
     }
     describe(cli, client, path, proof);
-    return FC_EXIT_OK;
+    return fc_cli_wrote(cli, FC_EXIT_OK, path);
 }
 
 /* The mark is not in the proof, and whoever checks it with the records will see it. */

@@ -668,7 +668,8 @@ static enum fc_exit run_add(struct fc_cli *cli, const struct input *typed)
         status = change_access(cli, input, &known);
     if (status == FC_EXIT_OK && changes_interval)
         status = change_interval(cli, input->every_ms, &known);
-    return status;
+    /* change_access has printed the source. */
+    return changes_access ? status : fc_cli_done(cli, status, "changed", known.name);
 }
 
 static enum fc_exit run_check(struct fc_cli *cli, const struct input *input)
@@ -747,7 +748,7 @@ static enum fc_exit set_paused(struct fc_cli *cli, struct fc_source *source, boo
         err = fc_source_write_state(&cli->home, source);
     }
     if (err == FC_OK)
-        return FC_EXIT_OK;
+        return fc_cli_done(cli, FC_EXIT_OK, paused ? "paused" : "resumed", source->name);
     return fc_cli_fail(cli, err, "%s", source->name);
 }
 
@@ -758,7 +759,7 @@ static enum fc_exit run_remove(struct fc_cli *cli, const struct fc_source *sourc
         return fc_cli_fail(cli, err, "%s", source->name);
     if (source->counts.entries > 0)
         fc_cli_note(cli, "its entries remain in the feed; remove them with fedcat delete");
-    return FC_EXIT_OK;
+    return fc_cli_done(cli, FC_EXIT_OK, "removed", source->name);
 }
 
 static enum fc_exit run_report(struct fc_cli *cli, const struct fc_source *source)
@@ -887,10 +888,26 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     return status;
 }
 
+static const struct fc_subcommand subcommands[] = {
+    {"add URL", "Add a catalogue or a price list as a source, or change a source",
+     "as name every any-address for public no-public map base service max-age token-file "
+     "token-command token-url client-id client-secret-file scope audience bearer-access-scope"},
+    {"list", "List the sources, and how their last harvests went", ""},
+    {"check URL", "Report what a URL offers, and publish nothing",
+     "any-address map base service max-age token-file token-command token-url client-id "
+     "client-secret-file scope audience bearer-access-scope"},
+    {"run [SOURCE]", "Harvest one source or all of them now",
+     "anew dry-run force max-delete take-over scheduled unattended"},
+    {"report SOURCE", "Print the report of a source's last harvest", ""},
+    {"pause SOURCE", "Stop harvesting a source on its schedule", ""},
+    {"resume SOURCE", "Harvest a paused source again", ""},
+    {"remove SOURCE", "Remove a source, and keep its entries", ""},
+    {"maps [NAME]", "List the built-in price lists' mappings, or print one", ""},
+    {0}};
+
 const struct fc_command fc_command_source = {
     .name = "source",
-    .args = "add URL | list | check URL | run [SOURCE] | report SOURCE | pause SOURCE | resume "
-            "SOURCE | remove SOURCE | maps [NAME]",
+    .subcommands = subcommands,
     .summary = "Keep importing a catalogue or a price list on a schedule",
     .help = "A source is a URL that a running node harvests periodically. The URL can be that of a "
             "DCAT catalogue, a portal's front page (CKAN, udata, piveau, ArcGIS Hub), CKAN's API, "

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 
 #include "node/cmd/node/reindex.h"
+#include "node/control/cli/answer.h"
 #include "node/control/cli/default_participant.h"
 #include "node/control/cli/verdict_text.h"
 #include "node/os/terminal.h"
@@ -46,20 +47,16 @@ static void print_report(const struct fc_json_value *report)
 {
     const struct fc_json_value *rows = fc_json_get(report, "violations");
     int64_t others = fc_json_as_int(fc_json_get(report, "others"));
-    uint64_t entries[FC_VERDICTS] = {};
+    const uint64_t pending = fc_verdict_count_of(report, FC_VERDICT_PENDING);
     if (!fc_json_get_text(report, "rules")) {
         puts("the federation has no validation rules; see fedcat rules --help");
         return;
     }
 
-    for (enum fc_verdict verdict = FC_VERDICT_YES; verdict <= FC_VERDICT_PENDING; verdict++)
-        entries[verdict] = (uint64_t)fc_json_as_int(
-            fc_json_get(fc_json_get(report, "entries"), fc_verdict_name(verdict)));
-    fc_verdict_print_counts(entries);
-    putchar('\n');
-    if (entries[FC_VERDICT_PENDING] > 0)
-        printf("incomplete: %" PRIu64 " %s not checked against the rules in force yet\n",
-               entries[FC_VERDICT_PENDING], fc_cli_entries(entries[FC_VERDICT_PENDING]));
+    fc_verdict_print_counts(report);
+    if (pending > 0)
+        printf("incomplete: %" PRIu64 " %s not checked against the rules in force yet\n", pending,
+               fc_cli_entries(pending));
 
     if (fc_json_count(rows) > 0)
         printf("\n%*s  violation, as in the first example", INDENT - 2, "entries");
@@ -69,28 +66,11 @@ static void print_report(const struct fc_json_value *report)
         printf("\nand %" PRId64 " more; see --limit\n", others);
 }
 
-static enum fc_exit print_response(struct fc_cli *cli, struct fc_span text)
-{
-    struct fc_json_value *report = nullptr;
-    if (cli->json) {
-        struct fc_json *json = fc_json_create();
-        fc_json_embed(json, nullptr, text);
-        return fc_cli_print_json(cli, json);
-    }
-    enum fc_err err = fc_json_parse(text, &report, nullptr);
-    if (err == FC_OK)
-        print_report(report);
-    fc_json_free(report);
-    if (err == FC_OK)
-        return FC_EXIT_OK;
-    return fc_cli_fail(cli, err, "the node's response");
-}
-
 static enum fc_exit report(struct fc_cli *cli, struct fc_client *client, void *parsed_input)
 {
     const struct input *input = parsed_input;
     struct fc_buf arguments = {};
-    struct fc_unpack in;
+    struct fc_json_value *answer;
     struct fc_hash id;
     if (!input->source) {
         enum fc_exit status = fc_client_participant_or_operator(cli, client, input->participant,
@@ -107,11 +87,16 @@ static enum fc_exit report(struct fc_cli *cli, struct fc_client *client, void *p
     fc_message_put_hash_or_nil(&arguments, input->source ? nullptr : &id);
     fc_pack_str(&arguments, fc_span_str(input->source ? input->source : ""));
     fc_pack_uint(&arguments, input->limit);
-    err = fc_client_call(client, FC_VERB_VIOLATIONS, &arguments, &in);
+    err = fc_client_answer(client, FC_VERB_VIOLATIONS, &arguments, &answer);
     if (err != FC_OK)
         return fc_client_fail(cli, client, err, input->source ? input->source : "violations");
-    fc_unpack_array(&in, 1, 1);
-    return print_response(cli, fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX));
+    enum fc_exit status = FC_EXIT_OK;
+    if (cli->json)
+        status = fc_cli_print_value(cli, answer);
+    else
+        print_report(answer);
+    fc_json_free(answer);
+    return status;
 }
 
 const struct fc_command fc_command_violations = {

@@ -1,48 +1,38 @@
 #include "node/cmd/governance/block_list.h"
 
-#include "node/control/cli/rules_client.h"
-#include "node/control/render/show.h"
+#include "node/control/cli/rules/rules_client.h"
 #include "node/os/terminal.h"
 
-static enum fc_err write_block_json(void *ctx, const struct fc_block *block)
+static enum fc_err write_block_json(void *json, const struct fc_json_value *block)
 {
-    struct fc_json *json = ctx;
-    if (block->lifted)
-        return FC_OK;
-    fc_json_object(json, nullptr);
-    fc_json_hash(json, "participant", &block->participant);
-    fc_json_span(json, "name", block->name);
-    fc_show_span_json(json, "key", block->key);
-    fc_json_hash(json, "key_hash", &block->key_hash);
-    fc_json_span(json, "reason", block->reason);
-    fc_json_uint(json, "serial", block->serial);
-    fc_json_hash(json, "record", &block->record);
-    fc_json_end(json);
+    if (!fc_json_bool_of(block, "lifted"))
+        fc_json_copy(json, nullptr, block);
     return FC_OK;
 }
 
-static void print_block(const struct fc_block *block)
+static void print_block(const struct fc_json_value *block)
 {
-    if (block->key.len > 0)
-        fc_terminal_put(stdout, block->key, FC_KEY_BYTES_MAX, false);
+    const struct fc_span reason = fc_json_span_of(block, "reason");
+    if (fc_json_has(block, "key"))
+        fc_terminal_put(stdout, fc_json_span_of(block, "key"), FC_KEY_BYTES_MAX, false);
     else
-        printf("%s (hash of a deleted key)", fc_hex_of(&block->key_hash));
+        printf("%s (hash of a deleted key)", fc_json_text_of(block, "key_hash"));
     fputs(" of ", stdout);
-    fc_terminal_put(stdout, block->name, FC_TEXT_BYTES_MAX, false);
-    if (block->lifted) {
+    fc_terminal_put(stdout, fc_json_span_of(block, "name"), FC_TEXT_BYTES_MAX, false);
+    if (fc_json_bool_of(block, "lifted")) {
         puts(": the block was lifted; publish the document again");
         return;
     }
     fputs(": taken down by the governors: ", stdout);
-    fc_terminal_put(stdout, block->reason.len ? block->reason : fc_span_str("no reason given"),
+    fc_terminal_put(stdout, reason.len > 0 ? reason : fc_span_str("no reason given"),
                     FC_TEXT_BYTES_MAX, false);
     putchar('\n');
 }
 
-static enum fc_err print_status_line(void *ctx, const struct fc_block *block)
+static enum fc_err print_status_line(void *ctx, const struct fc_json_value *block)
 {
     (void)ctx;
-    printf("%-12s", block->lifted ? "unblocked" : "blocked");
+    printf("%-12s", fc_json_bool_of(block, "lifted") ? "unblocked" : "blocked");
     print_block(block);
     return FC_OK;
 }
@@ -64,10 +54,10 @@ void fc_status_blocks_json(struct fc_json *json, struct fc_client *client)
         fc_json_text(json, "blocked_error", fc_client_explain(client, err));
 }
 
-static enum fc_err print_active_block(void *ctx, const struct fc_block *block)
+static enum fc_err print_active_block(void *ctx, const struct fc_json_value *block)
 {
     size_t *count = ctx;
-    if (!block->lifted) {
+    if (!fc_json_bool_of(block, "lifted")) {
         print_block(block);
         ++*count;
     }

@@ -3,6 +3,7 @@
 
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
+#include "node/control/cli/client_status.h"
 #include "node/governance/governance.h"
 #include "node/governance/next_charter.h"
 #include "store/core/ledger/decisions/lapse.h"
@@ -239,11 +240,11 @@ static enum fc_exit change_governors(struct fc_cli *cli, struct input *input,
 static void warn_if_apart(struct fc_cli *cli, const struct fc_ledger *ledger)
 {
     struct fc_client *client = NULL;
-    struct fc_message_status status;
+    struct fc_client_status status;
     if (fc_client_open(cli, &client) != FC_OK)
         return;
     bool apart = fc_client_status(client, &status) == FC_OK && status.running &&
-                 status.core.in_sync_with == 0 && fc_ledger_node_count(ledger) != 1;
+                 status.in_sync_with == 0 && fc_ledger_node_count(ledger) != 1;
     if (apart)
         fc_cli_warn(cli, "this node is not in sync with any peer: participants that only other "
                          "nodes know will be missing from the next charter (see fedcat status)");
@@ -436,9 +437,20 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     return pin(cli, &input);
 }
 
+static const struct fc_subcommand subcommands[] = {
+    {"sign FILE", "Add signatures to a draft of a charter",
+     "key out submit records abandon allow-lapse allow-rival"},
+    {"show [FILE]", "Print the charter in force, or the one in FILE", "records"},
+    {"rotate", "Write a draft of the next charter",
+     "key out submit records abandon allow-lapse allow-rival add drop name quorum admit omit"},
+    {"refresh [FILE]", "Rewrite a draft so that it keeps the decisions made since",
+     "key out submit records abandon allow-lapse allow-rival"},
+    {"pin HASH", "Make this node treat a charter as final", ""},
+    {0}};
+
 const struct fc_command fc_command_charter = {
     .name = "charter",
-    .args = "sign FILE | show [FILE] | rotate | refresh [FILE] | pin HASH",
+    .subcommands = subcommands,
     .summary = "Show the charter, or propose to change the governors",
     .help = "The charter names the federation's governors, and says how many of them must sign a "
             "decision.\n\n"

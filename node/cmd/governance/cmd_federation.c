@@ -71,9 +71,15 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     return status;
 }
 
+static const struct fc_subcommand subcommands[] = {
+    {"new", "Write the first charter",
+     "key out submit name governor quorum admit heartbeat quota-bytes quota-entries quota-nodes "
+     "quota-ops"},
+    {0}};
+
 const struct fc_command fc_command_federation = {
     .name = "federation",
-    .args = "new",
+    .subcommands = subcommands,
     .summary = "Write a first charter without a node (usually done by setup)",
     .help = "The governors sign the file one after the other, with fedcat review. The hash of this "
             "first charter is the federation's id. Anyone who knows the id can verify the "

@@ -3,7 +3,7 @@
 
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
-#include "node/control/cli/rules_client.h"
+#include "node/control/cli/rules/rules_client.h"
 #include "node/control/oversight/decision_text.h"
 #include "node/control/oversight/issuer_changes.h"
 #include "node/governance/governance.h"
@@ -145,17 +145,18 @@ static enum fc_err each(void *ctx, uint64_t index, const struct fc_record *recor
     struct fc_issuer_changes issuers = {0};
     enum fc_err err = fc_decision_classify(&walk->classifier, held, &decision);
     const bool sets_issuers = err == FC_OK && decision.kind == FC_DECISION_KIND_ISSUERS;
-    /* The lists come first, because the next request would overwrite the details. */
+    struct fc_json_value *answer = NULL;
     if (sets_issuers)
         err = fc_issuer_changes_read(walk->ledger, held, fetch_section, walk->client, &issuers);
     if (err == FC_OK)
-        err = fc_client_decision_details(walk->client, &record->hash, &details);
+        err = fc_client_decision_details(walk->client, &record->hash, &answer, &details);
     if (err == FC_OK) {
         if (sets_issuers)
             details.issuers = &issuers;
         fc_decision_apply_lift(walk->ledger, held, details.key, &decision);
         print_record(walk, index, record, &decision, &details);
     }
+    fc_json_free(answer);
     fc_issuer_changes_finish(&issuers);
     return err;
 }

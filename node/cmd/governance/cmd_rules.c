@@ -20,7 +20,7 @@
 #include "node/cmd/governance/ruleset_list.h"
 #include "node/cmd/review/section_rule.h"
 #include "node/control/cli/client.h"
-#include "node/control/cli/rules_client.h"
+#include "node/control/cli/rules/rules_client.h"
 #include "node/control/restricted/group_check_cache.h"
 #include "node/control/restricted/restricted_rule.h"
 #include "node/governance/governance.h"
@@ -358,6 +358,13 @@ static enum fc_exit print_section(struct fc_cli *cli, struct fc_client *client,
         status = ruling.held ? FC_EXIT_BUSY : FC_EXIT_MISSING;
     } else if (err != FC_OK) {
         status = fc_cli_fail(cli, err, "section %s", input->name);
+    } else if (cli->json) {
+        struct fc_json *json = fc_json_create();
+        fc_json_object(json, nullptr);
+        fc_json_text(json, "section", input->name);
+        fc_json_embed(json, "content", fc_buf_span(&data));
+        fc_json_end(json);
+        status = fc_cli_print_json(cli, json);
     } else if (data.len > 0 && fwrite(data.data, data.len, 1, stdout) != 1) {
         status = fc_cli_fail(cli, FC_E_IO, "standard output");
     }
@@ -467,12 +474,40 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     return status;
 }
 
+static const struct fc_subcommand subcommands[] = {
+    {"add FILE...", "Propose shapes, vocabularies and contexts",
+     "key out submit reason amend fresh as kind url remove"},
+    {"remove NAME...", "Propose to remove files from the rule set",
+     "key out submit reason amend fresh"},
+    {"try [FILE...]", "Report which entries would not conform", "amend fresh as kind url remove"},
+    {"list", "List the rule set in force", ""},
+    {"export FOLDER", "Write the rule set's files", ""},
+    {"private on|off", "Propose that every node requires a sign-in, or no longer does",
+     "key out submit reason"},
+    {"restricted forbid|allow", "Propose to forbid or to allow restricted offers",
+     "key out submit reason"},
+    {"issuer add DID|PARTICIPANT", "Propose to trust an issuer for some schemes",
+     "key out submit reason amend fresh scheme name keys"},
+    {"issuer remove ISSUER", "Propose to stop trusting an issuer",
+     "key out submit reason amend fresh"},
+    {"issuer list", "List the trusted issuers", ""},
+    {"mirror add MEMBER", "Propose that a member keeps a copy of a public register",
+     "key out submit reason amend fresh scheme name url max-age"},
+    {"mirror remove MEMBER", "Propose to end a member's mirror",
+     "key out submit reason amend fresh"},
+    {"mirror list", "List the mirrors", ""},
+    {"identity set MEMBER", "Propose a member's company numbers, domains and DIDs",
+     "key out submit reason amend fresh number domain did"},
+    {"identity remove MEMBER", "Propose to remove a member's identity",
+     "key out submit reason amend fresh"},
+    {"identity list", "List the members' identities", ""},
+    {"set SECTION FILE", "Propose any other section of the rules", "key out submit reason"},
+    {"get SECTION", "Print a section of the rules", ""},
+    {0}};
+
 const struct fc_command fc_command_rules = {
     .name = "rules",
-    .args = "add FILE... | remove NAME... | try [FILE...] | list | export FOLDER | private on|off "
-            "| restricted forbid|allow | issuer add DID|PARTICIPANT | issuer remove ISSUER | "
-            "issuer list | mirror add|remove MEMBER | mirror list | identity set|remove MEMBER | "
-            "identity list | set SECTION FILE | get SECTION",
+    .subcommands = subcommands,
     .summary = "Propose, try or print the federation's signed rules",
     .help = "Rules apply to the whole federation, so the governors must sign every change. The "
             "subcommands that change a rule write a proposal for them to sign.\n\n"

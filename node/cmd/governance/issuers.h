@@ -4,7 +4,7 @@
 #ifndef FC_NODE_CMD_GOVERNANCE_ISSUERS_H
 #define FC_NODE_CMD_GOVERNANCE_ISSUERS_H
 
-#include "node/control/cli/issuers_client.h"
+#include "node/control/cli/rules/issuers_client.h"
 
 enum fc_issuer_action { FC_ISSUER_ADD, FC_ISSUER_REMOVE, FC_ISSUER_LIST };
 

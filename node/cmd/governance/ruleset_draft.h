@@ -2,7 +2,7 @@
 #ifndef FC_NODE_CMD_GOVERNANCE_RULESET_DRAFT_H
 #define FC_NODE_CMD_GOVERNANCE_RULESET_DRAFT_H
 
-#include "node/control/cli/rules_client.h"
+#include "node/control/cli/rules/rules_client.h"
 
 /* The changes that `fedcat rules add`, `remove` or `try` asks for. */
 struct fc_ruleset_edit {

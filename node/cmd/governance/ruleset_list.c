@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
-#include "node/control/cli/rules_client.h"
+#include "node/control/cli/rules/rules_client.h"
 #include "node/governance/governance.h"
 #include "node/os/terminal.h"
 #include "store/derived/rules/ruleset_summary.h"

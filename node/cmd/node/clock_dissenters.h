@@ -2,9 +2,9 @@
 #ifndef FC_NODE_CMD_NODE_CLOCK_DISSENTERS_H
 #define FC_NODE_CMD_NODE_CLOCK_DISSENTERS_H
 
-#include "node/control/cli/client.h"
+#include "store/util/json/json.h"
 
-/* Prints a line for each, or with `json` adds the array `member` to an open object. */
-void fc_clock_dissenters_report(struct fc_client *client, struct fc_json *json, const char *member);
+/* Prints a line for each in an answer to SIGNING, which may be NULL. */
+void fc_clock_dissenters_print(const struct fc_json_value *signing);
 
 #endif

@@ -3,6 +3,7 @@
 #include "node/control/cli/client.h"
 #include "node/state/access/audit_log.h"
 #include "store/util/date.h"
+#include "store/util/json/members.h"
 
 enum { ID_DIGITS = 64, SHORT_ID_DIGITS = 12 };
 
@@ -39,21 +40,15 @@ static void check(struct argp_state *state)
                    "--participant takes an id, or its first digits; see fedcat participants");
 }
 
-static const char *text_of(const struct fc_json_value *event, const char *key)
-{
-    const char *text = fc_json_get_text(event, key);
-    return text ? text : "";
-}
-
 /* Matches the user's subject, name, id, or an id prefix of at least SHORT_ID_DIGITS. */
 static bool is_by_user(const struct fc_json_value *event, const char *user)
 {
     /* Text that is too short for a prefix is compared with the whole id, so that it cannot match
      * one. */
     const size_t compared = strlen(user) < SHORT_ID_DIGITS ? ID_DIGITS : strlen(user);
-    return strncmp(text_of(event, "user"), user, compared) == 0 ||
-           strcmp(text_of(event, "subject"), user) == 0 ||
-           strcmp(text_of(event, "name"), user) == 0;
+    return strncmp(fc_json_text_of(event, "user"), user, compared) == 0 ||
+           strcmp(fc_json_text_of(event, "subject"), user) == 0 ||
+           strcmp(fc_json_text_of(event, "name"), user) == 0;
 }
 
 static bool is_selected(const struct input *input, const struct fc_json_value *event)
@@ -62,9 +57,9 @@ static bool is_selected(const struct input *input, const struct fc_json_value *e
     if (user && !is_by_user(event, user))
         return false;
     if (participant &&
-        strncmp(text_of(event, "participant"), participant, strlen(participant)) != 0)
+        strncmp(fc_json_text_of(event, "participant"), participant, strlen(participant)) != 0)
         return false;
-    return !input->since || strcmp(text_of(event, "time"), input->since) >= 0;
+    return !input->since || strcmp(fc_json_text_of(event, "time"), input->since) >= 0;
 }
 
 /* Prints a path with its ids and hashes cut to 12 digits, as other listings show them. */
@@ -81,23 +76,26 @@ static void print_path(const char *path)
 static void print_event(struct fc_client *client, const struct fc_json_value *event,
                         uint64_t status)
 {
-    const char *name = text_of(event, "name"), *path = text_of(event, "path");
-    const char *participant = text_of(event, "participant"), *key = text_of(event, "key_hash");
-    printf("%s  %03u  %s ", text_of(event, "time"), (unsigned)status, text_of(event, "method"));
+    const char *name = fc_json_text_of(event, "name"), *path = fc_json_text_of(event, "path");
+    const char *participant = fc_json_text_of(event, "participant"),
+               *key = fc_json_text_of(event, "key_hash");
+    printf("%s  %03u  %s ", fc_json_text_of(event, "time"), (unsigned)status,
+           fc_json_text_of(event, "method"));
     print_path(path);
     /* Omit ids that the path already shows. An absent id is empty, and so is omitted too. */
     if (!strstr(path, participant))
         printf("  participant %.12s", participant);
     if (!strstr(path, key))
         printf("  key %.12s", key);
-    printf("  by %s", text_of(event, "by"));
+    printf("  by %s", fc_json_text_of(event, "by"));
     if (name[0])
-        printf(" %.12s \"%s\"", text_of(event, "user"), name);
+        printf(" %.12s \"%s\"", fc_json_text_of(event, "user"), name);
 
     /* An event that changed a user's access has that user and the roles in "access". */
     const struct fc_json_value *access = fc_json_get(event, "access");
     if (access)
-        printf("  for %.12s \"%s\":", text_of(access, "user"), text_of(access, "name"));
+        printf("  for %.12s \"%s\":", fc_json_text_of(access, "user"),
+               fc_json_text_of(access, "name"));
     for (size_t i = 0; i < FC_GRANT_ROLES; i++)
         if (fc_json_as_bool(fc_json_get(access, fc_grant_role_names[i])))
             printf(" %s", fc_grant_role_names[i]);

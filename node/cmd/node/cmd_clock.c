@@ -15,45 +15,50 @@ static const struct fc_option options[] = {
      "State that this machine's time is right, and resume unattended signing", FC_FLAG(confirms)},
     {0}};
 
-static enum fc_exit print_json(struct fc_cli *cli, struct fc_client *client,
-                               const struct fc_signing_report *report)
+static enum fc_exit print_json(struct fc_cli *cli, const struct fc_json_value *answer)
 {
+    static const char *const names[] = {"agreeing", "disagreeing", "differing", "signing",
+                                        "reason"};
     struct fc_json *json = fc_json_create();
     fc_json_object(json, nullptr);
     fc_json_time(json, "time", fc_clock_wall_ms());
-    fc_json_uint(json, "agreeing", report->agreeing);
-    fc_json_uint(json, "disagreeing", report->disagreeing);
-    fc_clock_dissenters_report(client, json, "differing");
-    fc_json_text(json, "signing", fc_signing_state_name(report->state));
-    fc_json_text(json, "reason", report->reason);
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+        fc_json_copy(json, names[i], fc_json_get(answer, names[i]));
     fc_json_end(json);
     return fc_cli_print_json(cli, json);
+}
+
+static void print_text(const struct fc_json_value *answer)
+{
+    char date[FC_DATE_TEXT_BYTES];
+    printf("time        %s\n", fc_date_text(fc_clock_wall_ms(), date));
+    printf("operators   %" PRIu64 " agree, %" PRIu64 " disagree\n",
+           fc_json_uint_of(answer, "agreeing"), fc_json_uint_of(answer, "disagreeing"));
+    fc_clock_dissenters_print(answer);
+    if (fc_json_text_is(answer, "signing", fc_signing_state_name(FC_GATE_OPEN)))
+        puts("signing     runs");
+    else
+        printf("signing     paused: %s\n", fc_json_text_of(answer, "reason"));
 }
 
 static enum fc_exit show_clock(struct fc_cli *cli, struct fc_client *client, void *ctx)
 {
     const struct input *input = ctx;
-    struct fc_signing_report report;
-    char date[FC_DATE_TEXT_BYTES];
+    struct fc_json_value *answer;
+    enum fc_exit status = FC_EXIT_OK;
     if (!fc_client_running(client)) {
         fc_cli_warn(cli, "the node is not running, so it has no peers to compare its clock with");
         return FC_EXIT_BUSY;
     }
-    const enum fc_err err = fc_client_signing(client, input->confirms, &report);
+    const enum fc_err err = fc_client_signing_answer(client, input->confirms, &answer);
     if (err != FC_OK)
         return fc_client_fail(cli, client, err, "clock");
     if (cli->json)
-        return print_json(cli, client, &report);
-
-    printf("time        %s\n", fc_date_text(fc_clock_wall_ms(), date));
-    printf("operators   %" PRIu32 " agree, %" PRIu32 " disagree\n", report.agreeing,
-           report.disagreeing);
-    fc_clock_dissenters_report(client, nullptr, nullptr);
-    if (report.state == FC_GATE_OPEN)
-        puts("signing     runs");
+        status = print_json(cli, answer);
     else
-        printf("signing     paused: %s\n", report.reason);
-    return FC_EXIT_OK;
+        print_text(answer);
+    fc_json_free(answer);
+    return status;
 }
 
 const struct fc_command fc_command_clock = {

@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "node/control/cli/client.h"
+#include "node/control/cli/client_status.h"
 #include "node/erasure/pass.h"
 #include "node/governance/governance.h"
 #include "node/os/clock.h"
@@ -56,15 +57,14 @@ static void print_items(const struct fc_erasure_pass *pass)
  * sync or is the federation's only node. */
 static bool check_caught_up(const struct fc_erasure_pass *pass)
 {
-    struct fc_message_status status;
+    struct fc_client_status status;
     struct fc_ledger *ledger = nullptr;
     struct fc_node self;
     char date[FC_DATE_TEXT_BYTES], age[FC_CLOCK_TEXT_BYTES];
     if (fc_client_status(pass->client, &status) != FC_OK)
         return false; /* the pass reports that the node is gone */
     /* Caught up means: in sync with a peer, no full sync under way, and no restore pending. */
-    if (status.running && status.core.in_sync_with > 0 && status.core.loading == 0 &&
-        !status.health.restored)
+    if (status.running && status.in_sync_with > 0 && status.loading == 0 && !status.restored)
         return true;
 
     bool alone = false;

@@ -159,8 +159,10 @@ static enum fc_exit add_grant(struct fc_cli *cli, const struct input *input,
         err = fc_grant_add(&cli->home, &user, participant, FC_GRANT_READER, now_ms);
     if (err == FC_OK)
         err = audit_admin_change(cli, "POST", &grant);
+    if (err == FC_OK)
+        return fc_cli_done(cli, FC_EXIT_OK, "granted", fc_hex_of(&user.id));
     if (err != FC_E_BOUND)
-        return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot store the grant");
+        return fc_cli_fail(cli, err, "cannot store the grant");
     fc_cli_warn(cli, "this user has reached the limit of %d grants", FC_CALLER_PARTICIPANTS_MAX);
     return FC_EXIT_USAGE;
 }
@@ -193,7 +195,7 @@ static enum fc_exit revoke_grants(struct fc_cli *cli, const struct input *input,
     }
     if (revoked == 0)
         fc_cli_warn(cli, "there is no such grant; give the user id that fedcat grant list shows");
-    return revoked > 0 ? FC_EXIT_OK : FC_EXIT_MISSING;
+    return fc_cli_done(cli, revoked > 0 ? FC_EXIT_OK : FC_EXIT_MISSING, "revoked", user);
 }
 
 static enum fc_exit list_grants(struct fc_cli *cli, const struct input *input,
@@ -237,9 +239,15 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     return status;
 }
 
+static const struct fc_subcommand subcommands[] = {
+    {"list", "List the grants", "participant role"},
+    {"add USER", "Give a user a role for a participant", "participant read role"},
+    {"revoke USER", "Take a user's roles away", "participant role"},
+    {0}};
+
 const struct fc_command fc_command_grant = {
     .name = "grant",
-    .args = "list | add USER | revoke USER",
+    .subcommands = subcommands,
     .summary = "Manage users' rights to publish, read and administer",
     .help = "A grant gives a signed-in user a role for one participant. A publisher can publish "
             "for the participant, a reader can read its restricted offers, and an admin can add "

@@ -197,12 +197,23 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     if (strcmp(input.verb, "show") == 0)
         return show_path(cli, input.kind);
     fc_home_choose(&cli->home, FC_HOME_NODE);
-    return strcmp(input.verb, "export") == 0 ? fc_keys_export(cli, input.kind) : run_list(cli);
+    if (strcmp(input.verb, "export") == 0)
+        return fc_cli_done(cli, fc_keys_export(cli, input.kind), "directory", input.kind);
+    return run_list(cli);
 }
+
+static const struct fc_subcommand subcommands[] = {
+    {"new KIND [NAME] [-- COMMAND...]", "Create a governor, feed, recovery or node key",
+     "out public seal timeout"},
+    {"show FILE", "Print a key's kind and public half", ""},
+    {"seal FILE", "Set or change a key's passphrase", ""},
+    {"list", "List the keys in this home", ""},
+    {"export DIR", "Copy the reading, recovery and governor keys, which backups leave out", ""},
+    {0}};
 
 const struct fc_command fc_command_key = {
     .name = "key",
-    .args = "new KIND [NAME] [-- COMMAND...] | show FILE | seal FILE | list | export DIR",
+    .subcommands = subcommands,
     .summary = "Create, show, passphrase-protect, list and export keys",
     .help = "There are four kinds of key. A governor key signs charters and certificates. A feed "
             "key signs a participant's entries. A recovery key replaces a lost feed key. A node "

@@ -6,6 +6,7 @@
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/cmd/node/descriptor.h"
 #include "node/control/cli/client.h"
+#include "node/control/cli/client_status.h"
 #include "node/control/cli/passphrase.h"
 #include "node/control/oversight/claimants.h"
 #include "node/control/oversight/findings.h"
@@ -245,9 +246,9 @@ static enum fc_exit add_or_drop_node(struct fc_cli *cli, struct fc_client *clien
     if (status == FC_EXIT_OK && !known)
         status = warn_if_own_node(cli, ledger, &descriptor.node_key);
 
-    struct fc_message_status node_status;
+    struct fc_client_status node_status;
     if (status == FC_EXIT_OK && fc_client_status(client, &node_status) == FC_OK &&
-        (node_status.health.membership != FC_MEMBERSHIP_MEMBER || fc_show_refused(&node_status)))
+        (node_status.membership != FC_MEMBERSHIP_MEMBER || node_status.is_refused))
         fc_cli_warn(cli, "the change is stored, but peers refuse this node, so it does not reach "
                          "them: see fedcat status");
     else if (status == FC_EXIT_OK)
@@ -278,16 +279,24 @@ static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *ctx)
         if (is_list)
             status = list_nodes(cli, ledger, &owner);
         else
-            status = add_or_drop_node(cli, client, input, ledger, &owner, path);
+            status =
+                fc_cli_done(cli, add_or_drop_node(cli, client, input, ledger, &owner, path),
+                            strcmp(input->verb, "add") == 0 ? "added" : "dropped", input->node_key);
     }
     fc_ledger_destroy(ledger);
     free(path);
     return status;
 }
 
+static const struct fc_subcommand subcommands[] = {
+    {"list", "List your own nodes, which is the default", "as"},
+    {"add NODE-KEY", "Add a node, or change its endpoints", "as endpoint region"},
+    {"drop NODE-KEY", "Retire a node, so that peers refuse it", "as"},
+    {0}};
+
 const struct fc_command fc_command_node = {
     .name = "node",
-    .args = "[list | add NODE-KEY | drop NODE-KEY]",
+    .subcommands = subcommands,
     .summary = "Add, drop and list your own nodes (fedcat nodes lists all)",
     .help = "To run a second node, create it with fedcat init and fedcat join FILE. Then run "
             "fedcat node add on the node that has the operator's feed key. If the second node's "

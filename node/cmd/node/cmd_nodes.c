@@ -3,6 +3,7 @@
 
 #include "node/cmd/governance/privacy_report.h"
 #include "node/control/cli/client.h"
+#include "node/control/cli/client_status.h"
 #include "node/control/oversight/claimants.h"
 #include "node/control/oversight/findings.h"
 #include "node/control/render/show.h"
@@ -32,21 +33,16 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct fc_ledger *ledge
     return fc_cli_fail(cli, err, "cannot write the output");
 }
 
-/* `peers` is the node's response to PEERS, or empty if it is not running. */
-static const char *link_state(struct fc_span peers, const struct fc_key *key)
+/* `peers` is NULL if the node is not running. */
+static const char *link_state(const struct fc_json_value *peers, const struct fc_key *key)
 {
-    struct fc_unpack in;
-    const char *state = "not linked";
-    if (peers.len == 0)
-        return "-";
-    fc_unpack_init(&in, peers);
-    for (uint32_t left = fc_unpack_array(&in, 0, UINT16_MAX); left > 0 && in.err == FC_OK; left--) {
-        struct fc_message_peer peer;
-        fc_message_get_peer(&in, &peer);
-        if (in.err != FC_OK || !fc_key_eq(&peer.info.key, key))
+    const char *state = peers ? "not linked" : "-";
+    for (size_t i = 0; i < fc_json_count(peers); i++) {
+        const struct fc_json_value *peer = fc_json_at(peers, i);
+        if (!fc_json_text_is(peer, "key", fc_hex_of(key)))
             continue;
-        if (peer.info.state == FC_PEER_OPEN)
-            return peer.info.in_sync ? "in sync" : "catching up";
+        if (fc_client_peer_is_open(peer))
+            return fc_json_bool_of(peer, "in_sync") ? "in sync" : "catching up";
         state = "connecting";
     }
     return state;
@@ -68,13 +64,11 @@ static void print_row(const struct fc_ledger *ledger, const struct fc_node *node
 /* The table for a terminal. Scripts get lines without headings, countries and links. */
 static void print_table(struct fc_client *client, const struct fc_ledger *ledger)
 {
-    struct fc_message_status status;
-    struct fc_unpack in;
-    struct fc_span peers = {};
+    struct fc_client_status status;
     const bool has_status = fc_client_status(client, &status) == FC_OK;
-    if (has_status && status.running &&
-        fc_client_call(client, FC_VERB_PEERS, nullptr, &in) == FC_OK)
-        peers = fc_unpack_any(&in);
+    struct fc_json_value *answer =
+        has_status && status.running ? fc_client_report(client, FC_VERB_PEERS) : nullptr;
+    const struct fc_json_value *peers = fc_json_get(answer, "peers");
     printf("%-12s  %-*s  %-*s  %-11s  %-10s  %s\n", "NODE", NAME_COLUMNS, "OPERATOR",
            COUNTRY_COLUMNS, "COUNTRY", "LINK", "RELEASE", "PRIVACY");
     for (size_t i = 0; i < fc_ledger_node_count(ledger); i++) {
@@ -84,6 +78,7 @@ static void print_table(struct fc_client *client, const struct fc_ledger *ledger
         print_row(ledger, &node, is_self ? "this node" : link_state(peers, &node.key));
         fc_claimants_print(ledger, &node);
     }
+    fc_json_free(answer);
 }
 
 static enum fc_exit print_lines(struct fc_cli *cli, const struct fc_ledger *ledger)

@@ -179,7 +179,7 @@ static enum fc_exit run_remove(struct fc_cli *cli, const char *name)
     if (err == FC_E_MISSING)
         return refuse(cli, FC_EXIT_MISSING, "no such subscriber; see fedcat notify list", name);
     if (err == FC_OK)
-        return FC_EXIT_OK;
+        return fc_cli_done(cli, FC_EXIT_OK, "removed", name);
     return fc_cli_fail(cli, err, "%s", name);
 }
 
@@ -201,9 +201,17 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     return is_verb(&input, "list") ? run_list(cli) : run_remove(cli, input.name);
 }
 
+static const struct fc_subcommand subcommands[] = {
+    {"key", "Print the node's public certificate, which subscribers need", ""},
+    {"new FILE", "Write a subscriber's certificates to FILE and FILE_secret", ""},
+    {"allow NAME FILE", "Admit the subscriber whose public certificate is in FILE", ""},
+    {"list", "List the admitted subscribers", ""},
+    {"remove NAME", "Disconnect a subscriber", ""},
+    {0}};
+
 const struct fc_command fc_command_notify = {
     .name = "notify",
-    .args = "key | new FILE | allow NAME FILE | list | remove NAME",
+    .subcommands = subcommands,
     .summary = "Manage the CURVE certificates for ZeroMQ notifications",
     .help = "A node can notify other programs of changes over ZeroMQ. If notify.curve is true in "
             "fedcat.yaml, each subscriber needs a certificate.\n\n"

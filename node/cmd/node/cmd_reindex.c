@@ -4,6 +4,7 @@
 
 #include "node/cmd/node/reindex.h"
 #include "node/control/cli/cli.h"
+#include "node/control/cli/client_status.h"
 #include "store/index/postings/rebuild.h"
 
 static const char what[] = "entries indexed:";
@@ -11,27 +12,25 @@ static const char what[] = "entries indexed:";
 /* Of an index that is made beside the one that answers. */
 static enum fc_err ask_renewal(struct fc_client *client, bool *more, struct fc_index_progress *at)
 {
-    struct fc_unpack in;
-    enum fc_err err = fc_client_call(client, FC_VERB_INDEX_RENEWAL, NULL, &in);
-    if (err != FC_OK)
-        return err;
-    fc_unpack_array(&in, 3, 3);
-    *more = fc_unpack_uint(&in, 1) == 1;
-    at->done = fc_unpack_uint(&in, UINT64_MAX);
-    at->total = fc_unpack_uint(&in, UINT64_MAX);
-    return fc_unpack_end(&in);
+    struct fc_json_value *answer;
+    const enum fc_err err = fc_client_answer(client, FC_VERB_INDEX_RENEWAL, NULL, &answer);
+    *more = fc_json_bool_of(answer, "filling");
+    at->done = fc_json_uint_of(answer, "done");
+    at->total = fc_json_uint_of(answer, "total");
+    fc_json_free(answer);
+    return err;
 }
 
 static enum fc_err ask(struct fc_client *client, bool *more, struct fc_index_progress *at)
 {
-    struct fc_message_status status;
+    struct fc_client_status status;
     *more = false;
     enum fc_err err = ask_renewal(client, more, at);
     if (err == FC_OK)
         err = fc_client_status(client, &status);
     if (err == FC_OK && !status.index_ready) {
         *more = true;
-        *at = (struct fc_index_progress){.done = status.indexed, .total = status.digest.entries};
+        *at = (struct fc_index_progress){.done = status.indexed, .total = status.entries};
     }
     return err;
 }
@@ -57,12 +56,12 @@ static enum fc_err wait_for_node(struct fc_cli *cli, struct fc_client *client)
 enum fc_err fc_reindex(struct fc_cli *cli, struct fc_client *client, uint64_t *entries)
 {
     struct fc_unpack in;
+    struct fc_json_value *answer = NULL;
     enum fc_err err = fc_client_call_long(cli, client, what, FC_VERB_REINDEX, NULL, &in);
-    if (err == FC_OK) {
-        fc_unpack_array(&in, 1, 1);
-        *entries = fc_unpack_uint(&in, UINT64_MAX);
-        err = fc_unpack_end(&in);
-    }
+    if (err == FC_OK)
+        err = fc_json_load(fc_span(in.data, in.len), &answer);
+    *entries = fc_json_uint_of(answer, "entries");
+    fc_json_free(answer);
     return err == FC_OK && fc_client_running(client) ? wait_for_node(cli, client) : err;
 }
 

@@ -43,8 +43,10 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         fc_cli_warn(cli, "unknown log level \"%s\": expected error, warning, info or debug",
                     input.level);
         status = FC_EXIT_USAGE;
+    } else if (input.check) {
+        status = fc_cli_done(cli, fc_config_check(cli, config), "checked", cli->home.path);
     } else {
-        status = input.check ? fc_config_check(cli, config) : fc_daemon_run(cli, config, log);
+        status = fc_daemon_run(cli, config, log);
     }
     fc_config_free(config);
     return status;

@@ -195,12 +195,20 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     if (strcmp(input.verb, "list") == 0)
         return run_list(cli);
     enum fc_err err = fc_token_revoke(&cli->home, input.name);
-    return err == FC_OK ? FC_EXIT_OK : fail(cli, err, input.name);
+    if (err != FC_OK)
+        return fail(cli, err, input.name);
+    return fc_cli_done(cli, FC_EXIT_OK, "revoked", input.name);
 }
+
+static const struct fc_subcommand subcommands[] = {
+    {"new NAME", "Create a token, and print it once", "any participant read role"},
+    {"list", "List the tokens", ""},
+    {"revoke NAME", "Revoke a token, and end its sessions", ""},
+    {0}};
 
 const struct fc_command fc_command_token = {
     .name = "token",
-    .args = "new NAME | list | revoke NAME",
+    .subcommands = subcommands,
     .summary = "Create, list and revoke tokens for the API and for sign-in",
     .help = "A token is printed only once. The node stores only its hash, in tokens/ with mode "
             "0600. Clients send the token as \"Authorization: Bearer TOKEN\".\n\n"

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "net/transport/endpoint.h"
+#include "node/control/cli/answer.h"
 #include "node/control/cli/client.h"
 #include "node/daemon/loop/setting_problems.h"
 #include "node/formats/dsp/policy.h"
@@ -217,13 +218,14 @@ static void fetch_node_ports(struct check *check)
     if (!fc_client_node_runs(check->cli))
         return;
     struct fc_client *client = fc_client_try(check->cli);
-    struct fc_unpack in;
-    check->are_ports_unknown =
-        !client || fc_client_call(client, FC_VERB_PORTS, nullptr, &in) != FC_OK;
-    if (!check->are_ports_unknown) {
-        fc_unpack_array(&in, 1, 1);
-        fc_buf_put(&check->ports, fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX));
+    struct fc_json_value *answer = client ? fc_client_report(client, FC_VERB_PORTS) : nullptr;
+    const struct fc_json_value *ports = fc_json_get(answer, "ports");
+    check->are_ports_unknown = !answer;
+    for (size_t i = 0; i < fc_json_count(ports); i++) {
+        const uint16_t port = htons((uint16_t)fc_json_as_int(fc_json_at(ports, i)));
+        fc_buf_append(&check->ports, &port, sizeof port);
     }
+    fc_json_free(answer);
     fc_client_close(client);
 }
 

@@ -3,7 +3,7 @@
 #define FC_NODE_CMD_NODE_CONTROL_REPORT_H
 
 #include "node/control/cli/client.h"
-#include "node/http/i18n/control_sentence.h"
+#include "node/control/i18n/control_sentence.h"
 
 struct fc_control_report {
     char sentence[FC_CONTROL_SENTENCE_BYTES]; /* empty if the node has no charter yet */

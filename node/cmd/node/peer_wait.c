@@ -2,6 +2,7 @@
 
 #include <unistd.h>
 
+#include "node/control/cli/client_status.h"
 #include "node/os/clock.h"
 
 enum { POLL_US = 200 * 1000 };
@@ -21,21 +22,22 @@ static bool sleep_unless_expired(const struct fc_peer_wait *wait, uint64_t start
 static enum fc_err select_peer(const struct fc_peer_wait *wait, uint32_t turn, uint32_t *count,
                                struct fc_key *key)
 {
-    struct fc_unpack in;
-    enum fc_err err = fc_client_call(wait->client, FC_VERB_PEERS, nullptr, &in);
-    uint32_t listed = err == FC_OK ? fc_unpack_array(&in, 0, UINT32_MAX) : 0;
+    struct fc_json_value *answer;
+    const enum fc_err err = fc_client_answer(wait->client, FC_VERB_PEERS, nullptr, &answer);
+    const struct fc_json_value *peers = fc_json_get(answer, "peers");
     *count = 0;
-    for (uint32_t i = 0; i < listed && in.err == FC_OK; i++) {
-        struct fc_message_peer peer;
-        fc_message_get_peer(&in, &peer);
-        if (peer.info.state != FC_PEER_OPEN || fc_hash_eq(&peer.info.participant, &wait->except))
+    for (size_t i = 0; i < fc_json_count(peers); i++) {
+        const struct fc_json_value *peer = fc_json_at(peers, i);
+        if (!fc_client_peer_is_open(peer) ||
+            fc_json_text_is(peer, "participant", fc_hex_of(&wait->except)))
             continue;
         (*count)++;
         /* Take the last eligible peer up to this turn's index, or else the first one. */
-        if (*count == 1 || i <= turn % listed)
-            *key = peer.info.key;
+        if (*count == 1 || i <= turn % fc_json_count(peers))
+            *key = fc_json_key_of(peer, "key");
     }
-    return err == FC_OK ? in.err : err;
+    fc_json_free(answer);
+    return err;
 }
 
 enum fc_err fc_peer_wait_connection(const struct fc_peer_wait *wait, bool connected)
@@ -73,11 +75,11 @@ static enum fc_err start_comparison(const struct fc_peer_wait *wait, const struc
 enum fc_err fc_peer_wait_replicated(const struct fc_peer_wait *wait)
 {
     enum { POLLS_PER_PEER = 25 };
-    struct fc_message_status status;
+    struct fc_client_status status;
     uint64_t start_us = fc_clock_mono_us();
     struct fc_key key = {{0}}, last_compared = {{0}};
     enum fc_err err = fc_client_status(wait->client, &status);
-    uint64_t audits_seen = err == FC_OK ? status.core.audit.count : 0;
+    uint64_t audits_seen = err == FC_OK ? status.audit.count : 0;
     for (uint32_t poll = 0; err == FC_OK; poll++) {
         uint32_t count;
         err = select_peer(wait, poll / POLLS_PER_PEER, &count, &key);
@@ -89,7 +91,7 @@ enum fc_err fc_peer_wait_replicated(const struct fc_peer_wait *wait)
             err = fc_client_status(wait->client, &status);
 
         /* Poll again unless there is a new result for the selected peer. */
-        const struct fc_core_audit *audit = &status.core.audit;
+        const struct fc_core_audit *audit = &status.audit;
         if (err != FC_OK || audit->count == audits_seen || !fc_key_eq(&audit->peer, &key))
             continue;
         if (audit->ahead == 0 && fc_key_eq(&last_compared, &key))

@@ -79,7 +79,9 @@ static enum fc_exit save(struct fc_cli *cli, const struct input *input)
 {
     struct fc_buf bytes = {0};
     const char *out = input->out ? input->out : "-";
-    enum fc_exit status = FC_EXIT_OK;
+    enum fc_exit status = fc_cli_check_data_output(cli, out);
+    if (status != FC_EXIT_OK)
+        return status;
     enum fc_err err = fc_applications_read(&cli->home, input->which[0], &bytes);
     if (err != FC_OK)
         status = fail(cli, err, input->which[0]);
@@ -99,16 +101,31 @@ enum fc_exit fc_applications_drop(struct fc_cli *cli, const char *const *ids, si
     return FC_EXIT_OK;
 }
 
-static enum fc_err drop_by_age(struct fc_cli *cli, const struct input *input)
+static enum fc_exit drop(struct fc_cli *cli, const struct input *input)
 {
-    uint64_t now_ms = fc_clock_wall_ms();
-    uint64_t older_ms = input->older_ms < now_ms ? input->older_ms : now_ms;
-    unsigned dropped = 0;
-    enum fc_err err =
-        fc_dropping_by_age(&cli->home, input->all ? UINT64_MAX : now_ms - older_ms, &dropped);
-    if (err == FC_OK)
+    unsigned dropped = (unsigned)input->count;
+    if (input->count > 0) {
+        const enum fc_exit status =
+            fc_applications_drop(cli, (const char *const *)input->which, (size_t)input->count);
+        if (status != FC_EXIT_OK)
+            return status;
+    } else {
+        const uint64_t now_ms = fc_clock_wall_ms();
+        const uint64_t older_ms = input->older_ms < now_ms ? input->older_ms : now_ms;
+        const enum fc_err err =
+            fc_dropping_by_age(&cli->home, input->all ? UINT64_MAX : now_ms - older_ms, &dropped);
+        if (err != FC_OK)
+            return fail(cli, err, NULL);
         fc_cli_note(cli, "%u dropped", dropped);
-    return err;
+    }
+
+    if (!cli->json)
+        return FC_EXIT_OK;
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, nullptr);
+    fc_json_uint(json, "dropped", dropped);
+    fc_json_end(json);
+    return fc_cli_print_json(cli, json);
 }
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
@@ -118,17 +135,22 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     if (status != FC_EXIT_OK)
         return status;
     if (strcmp(input.verb, "save") == 0)
-        return save(cli, &input);
-    if (input.count > 0)
-        return fc_applications_drop(cli, (const char *const *)input.which, (size_t)input.count);
-    enum fc_err err = strcmp(input.verb, "drop") == 0 ? drop_by_age(cli, &input)
-                                                      : fc_applications_each(&cli->home, cli, show);
+        return fc_cli_wrote(cli, save(cli, &input), input.out);
+    if (strcmp(input.verb, "drop") == 0)
+        return drop(cli, &input);
+    enum fc_err err = fc_applications_each(&cli->home, cli, show);
     return err == FC_OK ? FC_EXIT_OK : fail(cli, err, NULL);
 }
 
+static const struct fc_subcommand subcommands[] = {
+    {"list", "List the pending applications, which is the default", ""},
+    {"save ID", "Write an application to a file", "out"},
+    {"drop [ID...]", "Delete applications", "all older-than"},
+    {0}};
+
 const struct fc_command fc_command_applications = {
     .name = "applications",
-    .args = "[list | save ID | drop ID... | drop --all | drop --older-than TIME]",
+    .subcommands = subcommands,
     .summary = "List, save and drop applications received over HTTP",
     .help = "The node keeps up to 256 applications in applications/, each for 30 days. When that "
             "folder is full, a new application replaces the oldest one, if the oldest is at least "

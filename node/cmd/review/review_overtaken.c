@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/cmd/review/section_rule.h"
-#include "node/control/cli/rules_client.h"
+#include "node/control/cli/rules/rules_client.h"
 #include "node/control/render/record_text.h"
 #include "node/governance/section_merge.h"
 #include "node/state/home/lapsed_decisions.h"

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 
 #include "node/cmd/review/internal.h"
-#include "node/control/cli/rules_client.h"
+#include "node/control/cli/rules/rules_client.h"
 #include "node/governance/governance.h"
 #include "store/core/record/part.h"
 #include "store/core/record/rule.h"

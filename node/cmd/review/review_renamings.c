@@ -3,8 +3,9 @@
 #include <inttypes.h>
 
 #include "node/cmd/review/internal.h"
+#include "node/control/cli/answer.h"
 #include "node/control/cli/client.h"
-#include "node/control/rpc/search/search_request.h"
+#include "node/control/rpc/search/arguments.h"
 #include "store/util/append.h"
 
 /* Returns false unless the record is a certificate that gives a member another name. */
@@ -30,19 +31,17 @@ static enum fc_err count_copies(struct fc_client *client, const struct fc_certif
     fc_buf_text(&query, "\"");
 
     struct fc_buf arguments = {};
-    const struct fc_search_request request = {.text = fc_buf_span(&query),
-                                              .demands_all_words = true};
-    fc_search_request_pack(&request, &arguments);
+    const struct fc_search_arguments search = {.text = fc_buf_span(&query),
+                                               .demands_all_words = true};
+    fc_search_arguments_pack(&search, &arguments);
     arguments.failed |= query.failed;
     fc_buf_finish(&query);
 
-    struct fc_unpack in;
-    const enum fc_err err = fc_client_call(client, FC_VERB_SEARCH, &arguments, &in);
-    if (err != FC_OK)
-        return err;
-    (void)fc_unpack_array(&in, FC_SEARCH_RESPONSE_FIELDS, FC_SEARCH_RESPONSE_FIELDS);
-    *count = fc_unpack_uint(&in, UINT64_MAX);
-    return in.err;
+    struct fc_json_value *answer;
+    const enum fc_err err = fc_client_answer(client, FC_VERB_SEARCH, &arguments, &answer);
+    *count = fc_json_uint_of(answer, "total");
+    fc_json_free(answer);
+    return err;
 }
 
 void fc_review_find_renamings(struct fc_cli *cli, const struct fc_ledger *ledger, bool on_node,

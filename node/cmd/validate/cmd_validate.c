@@ -7,7 +7,7 @@
 #include "node/cmd/validate/internal.h"
 #include "node/cmd/validate/report.h"
 #include "node/cmd/validate/scheduler.h"
-#include "node/control/cli/rules_client.h"
+#include "node/control/cli/rules/rules_client.h"
 #include "node/formats/input/shape_paths.h"
 #include "store/derived/rules/ruleset.h"
 #include "store/model/document/text.h"

@@ -212,16 +212,19 @@ static bool read_members(struct fc_plan_feed *feed, fc_plan_audience audience, s
 {
     struct fc_buf arguments = {};
     struct fc_unpack in;
-    uint64_t key_count;
+    struct fc_json_value *answer;
     fc_group_members_pack_request(&feed->participant,
                                   fc_span_str(fc_plan_feed_group(feed, audience)), &arguments);
-    if (fc_plan_feed_ask(feed, FC_VERB_GROUP, &arguments, &in) != FC_OK)
+    if (fc_plan_feed_ask(feed, FC_VERB_GROUP, &arguments, &in) != FC_OK ||
+        fc_json_load(fc_span(in.data, in.len), &answer) != FC_OK)
         return false;
-    for (uint32_t left = fc_group_members_begin(&in, &key_count); left > 0; left--) {
-        const struct fc_hash id = fc_group_members_next(&in).id;
+    const struct fc_json_value *members = fc_json_get(answer, "members");
+    for (size_t i = 0; i < fc_json_count(members); i++) {
+        const struct fc_hash id = fc_json_hash_of(fc_json_at(members, i), "participant");
         fc_buf_put(ids, span_of(&id));
     }
-    return in.err == FC_OK && !ids->failed;
+    fc_json_free(answer);
+    return !ids->failed;
 }
 
 static bool has_all_members(struct fc_plan_feed *feed, fc_plan_audience outer,

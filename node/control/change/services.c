@@ -88,7 +88,7 @@ enum fc_err fc_plan_service_of(struct fc_plan *plan, struct fc_span bytes, uint3
         return FC_OK;
     const uint8_t *link = memmem(bytes.data, bytes.len, link_property, strlen(link_property));
     /* A signed token has its text encoded, so it may have any word. */
-    if (!link && memchr(bytes.data, '{', bytes.len) && !fc_span_contains(bytes, "jwt,"))
+    if (!link && memchr(bytes.data, '{', bytes.len) && !fc_span_contains_short(bytes, "jwt,", 'j'))
         return FC_OK;
     if (link)
         *number = plain_link(

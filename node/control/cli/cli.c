@@ -1,5 +1,6 @@
 #include "node/control/cli/cli.h"
 #include "node/control/cli/names.h"
+#include "node/control/cli/subcommands.h"
 #include "node/os/terminal.h"
 #include "node/state/home/overwrite_guard.h"
 #include "store/util/os/file.h"
@@ -62,6 +63,11 @@ static enum fc_exit check_outputs(const struct fc_cli *cli, const void *input)
                         what);
             return FC_EXIT_USAGE;
         }
+        if (path && cli->json && !cli->command->writes_json && strcmp(path, "-") == 0) {
+            fc_cli_warn(cli, "--%s - and --json would share standard output: name a file",
+                        option->name);
+            return FC_EXIT_USAGE;
+        }
     }
     return FC_EXIT_OK;
 }
@@ -77,13 +83,17 @@ enum fc_exit fc_cli_parse(struct fc_cli *cli, int argc, char **argv, void *input
         fc_cli_warn(cli, "unrecognized option '%s'; did you mean --%s?", typed, nearest);
         exit(FC_EXIT_USAGE);
     }
+    if (fc_subcommand_help(command, argc, argv))
+        exit(FC_EXIT_OK);
     if (asprintf(&doc, "%s.\v%s%sExample:\n  %s\n\n%s", command->summary,
                  command->help ? command->help : "", command->help ? "\n\n" : "", command->example,
                  exit_text) < 0) {
         return fc_cli_fail(cli, FC_E_NOMEM, "cannot start");
     }
+    struct fc_buf usage = {0};
+    fc_command_usage(command, "\n", &usage);
     struct fc_options options = {
-        .args = command->args,
+        .args = usage.len > 1 && !usage.failed ? (const char *)usage.data : NULL,
         .doc = doc,
         .own = command->options,
         .common = fc_cli_common_options(),
@@ -93,8 +103,13 @@ enum fc_exit fc_cli_parse(struct fc_cli *cli, int argc, char **argv, void *input
     };
     error_t error = fc_options_read(&options, argc, argv);
     free(doc);
+    fc_buf_finish(&usage);
     if (error) {
         fc_cli_warn(cli, "%s", strerror(error));
+        return FC_EXIT_USAGE;
+    }
+    if (cli->json && command->refuses_json) {
+        fc_cli_warn(cli, "this output is not JSON: leave out --json");
         return FC_EXIT_USAGE;
     }
     enum fc_err err = fc_home_init(&cli->home, cli->directory);
@@ -175,6 +190,11 @@ int fc_cli_main(int argc, char **argv, const struct fc_command_entry *commands)
     if (argc < 2) {
         print_help(stderr, commands, false);
         return FC_EXIT_USAGE;
+    }
+    const int before_help = leading_options(argc, argv);
+    if (strcmp(argv[1 + before_help], "help") == 0) { /* help needs none of the options */
+        memmove(argv + 1, argv + 1 + before_help, (size_t)(argc - before_help) * sizeof *argv);
+        argc -= before_help;
     }
     if (fc_is_one_of(argv[1], (const char *const[]){"--help", "-h", "help", NULL})) {
         if (argc == 2 || argv[2][0] == '-') {

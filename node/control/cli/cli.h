@@ -44,15 +44,24 @@ struct fc_cli {
     bool cut_off_untold;         /* no message has included that yet */
 };
 
+struct fc_subcommand {
+    const char *form;    /* its lower-case words and then its arguments: "issuer remove ISSUER" */
+    const char *summary; /* one line, no full stop */
+    const char *options; /* the names of the command's options that it takes, between blanks */
+};
+
 struct fc_client;
 struct fc_command {
     const char *name;                /* "publish" */
     const char *args;                /* "FILE|DIR...", or NULL */
+    const struct fc_subcommand *subcommands; /* instead of `args`; ends with {0} */
     const char *summary;             /* one line, no full stop */
     const char *help;                /* more, after the options; or NULL */
     const char *example;             /* shown by --help */
     const struct fc_option *options; /* of its own; or NULL */
     enum fc_home_use home;
+    bool refuses_json; /* it prints a file for another program */
+    bool writes_json;  /* its output file can be JSON, so --out - may go with --json */
     /* What goes beyond the table, once all is read: argp_error(state, ...) ends the process.
      * `state->input` is what was given to fc_cli_parse. NULL: nothing. */
     void (*check)(struct argp_state *state);
@@ -114,6 +123,15 @@ const char *fc_cli_plain(const struct fc_cli *cli);
 enum fc_exit fc_cli_print_json(struct fc_cli *cli, struct fc_json *json);
 /* The same, always on one line, for lists. It reports nothing: FC_E_NOMEM, FC_E_IO. */
 enum fc_err fc_cli_print_json_line(struct fc_json *json);
+/* Ends a command that has no other output. If it has succeeded, --json prints {"name": "value"}.
+ * Returns `status`, or that of a failure to print. */
+enum fc_exit fc_cli_done(struct fc_cli *cli, enum fc_exit status, const char *name,
+                         const char *value);
+/* For data that is not JSON and goes to `path`, or to standard output if that is NULL or "-". The
+ * latter contradicts --json: this then says so, and returns FC_EXIT_USAGE. */
+[[nodiscard]] enum fc_exit fc_cli_check_data_output(const struct fc_cli *cli, const char *path);
+/* fc_cli_done with "file", unless `path` stands for standard output. */
+enum fc_exit fc_cli_wrote(struct fc_cli *cli, enum fc_exit status, const char *path);
 /* Both report what is wrong with fedcat.yaml and set cli->status; the first one loads it. */
 struct fc_config;
 enum fc_err fc_cli_config(struct fc_cli *cli, struct fc_config **config);

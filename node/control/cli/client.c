@@ -461,7 +461,7 @@ static enum fc_err ask(struct fc_client *client)
     enum fc_err err =
         client->timed_out ? FC_E_AGAIN : fc_socket_send(client->fd, fc_buf_span(&client->request));
     if (err == FC_OK)
-        err = fc_socket_receive(client->fd, FC_RESPONSE_BYTES_MAX + 4096, &client->response);
+        err = fc_socket_receive(client->fd, FC_RESPONSE_BODY_BYTES_MAX + 4096, &client->response);
     client->timed_out = err == FC_E_AGAIN;
     return note_cut_off(client, err);
 }
@@ -599,7 +599,7 @@ static enum fc_err ask_some(struct fc_client *client, const struct fc_client_que
     fc_buf_finish(&out);
     for (size_t i = first; i < *at && err == FC_OK; i++) {
         struct fc_span response;
-        err = fc_socket_next(in, FC_RESPONSE_BYTES_MAX + 4096, &response);
+        err = fc_socket_next(in, FC_RESPONSE_BODY_BYTES_MAX + 4096, &response);
         if (err == FC_OK && fault == FC_OK)
             fault = take_answer(questions, i, response);
     }
@@ -636,7 +636,7 @@ static enum fc_err receive_part(struct fc_client *client, struct fc_span *part)
     struct fc_span text;
     fc_buf_clear(&client->response);
     enum fc_err err =
-        fc_socket_receive(client->fd, FC_RESPONSE_BYTES_MAX + 4096, &client->response);
+        fc_socket_receive(client->fd, FC_RESPONSE_BODY_BYTES_MAX + 4096, &client->response);
     if (err == FC_OK)
         err = fc_service_read(fc_buf_span(&client->response), &code, &text, part);
     return err == FC_OK ? code : note_cut_off(client, err);

@@ -93,7 +93,6 @@ enum fc_err fc_client_submit_record(struct fc_client *client, struct fc_span rec
 enum fc_err fc_client_charter(struct fc_client *client, uint64_t version,
                               struct fc_buf *record, bool *disputed);
 /* Spans of `out` are valid until the next call. */
-enum fc_err fc_client_status(struct fc_client *client, struct fc_message_status *out);
 enum fc_err fc_client_participant(struct fc_client *client, const struct fc_hash *id,
                                   struct fc_message_participant *out);
 enum fc_err fc_client_by_feed_key(struct fc_client *client, const struct fc_key *key,

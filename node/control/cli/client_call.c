@@ -2,6 +2,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "node/control/cli/answer.h"
 #include "node/control/cli/client.h"
 #include "node/control/rpc/entry_filter.h"
 #include "store/core/record/restricted.h"
@@ -47,17 +48,6 @@ enum fc_err fc_client_charter(struct fc_client *client, uint64_t version, struct
         }
     }
     return err == FC_OK ? fc_buf_check(record) : err;
-}
-
-enum fc_err fc_client_status(struct fc_client *client, struct fc_message_status *out)
-{
-    struct fc_unpack in;
-    enum fc_err err = fc_client_call(client, FC_VERB_STATUS, NULL, &in);
-    if (err == FC_OK) {
-        fc_message_get_status(&in, out);
-        err = fc_unpack_end(&in);
-    }
-    return err;
 }
 
 static enum fc_err get_participant(struct fc_client *client, enum fc_verb verb,
@@ -323,20 +313,14 @@ enum fc_err fc_client_stray_count(struct fc_client *client, const struct fc_hash
                                   uint64_t *count)
 {
     struct fc_buf arguments = {0};
-    struct fc_unpack in;
-    *count = 0;
+    struct fc_json_value *answer;
     fc_pack_array(&arguments, 1);
     fc_message_put_hash(&arguments, participant);
-    enum fc_err err = fc_client_call(client, FC_VERB_STRAY_COUNT, &arguments, &in);
-    if (err != FC_OK) {
-        return err;
-    }
-    fc_unpack_array(&in, 1, 1);
-    if (fc_unpack_nil(&in)) {
-        return FC_E_AGAIN;
-    }
-    *count = fc_unpack_uint(&in, UINT64_MAX);
-    return fc_unpack_end(&in);
+    const enum fc_err err = fc_client_answer(client, FC_VERB_STRAY_COUNT, &arguments, &answer);
+    const bool is_counted = fc_json_has(answer, "count");
+    *count = fc_json_uint_of(answer, "count");
+    fc_json_free(answer);
+    return err == FC_OK && !is_counted ? FC_E_AGAIN : err;
 }
 
 enum fc_err fc_client_read_as(struct fc_cli *cli, struct fc_client *client, const char *who)

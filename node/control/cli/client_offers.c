@@ -2,24 +2,29 @@
 
 #include <unistd.h>
 
+#include "node/control/cli/answer.h"
 #include "node/os/clock.h"
 #include "store/util/append.h"
 
 enum { POLL_US = 3 * 1000, LONG_QUEUE = 2000 };
 
+enum fc_err fc_client_pending_offers(struct fc_client *client, uint64_t *count)
+{
+    struct fc_json_value *answer;
+    const enum fc_err err = fc_client_answer(client, FC_VERB_PENDING_OFFERS, nullptr, &answer);
+    *count = fc_json_uint_of(answer, "pending_offers");
+    fc_json_free(answer);
+    return err;
+}
+
 bool fc_client_await_offers(struct fc_client *client, uint64_t timeout_us)
 {
     const uint64_t deadline_us = fc_clock_mono_us() + timeout_us;
-    struct fc_unpack in;
-    while (fc_client_call(client, FC_VERB_PENDING_OFFERS, nullptr, &in) == FC_OK) {
-        fc_unpack_array(&in, 1, 1);
-        const uint64_t pending = fc_unpack_uint(&in, UINT64_MAX);
+    for (uint64_t pending; fc_client_pending_offers(client, &pending) == FC_OK; usleep(POLL_US))
         /* Without a running node, nothing happens between calls, so waiting would not help. */
         if (pending == 0 || pending > LONG_QUEUE || !fc_client_running(client) ||
             fc_clock_mono_us() >= deadline_us)
             return pending == 0;
-        usleep(POLL_US);
-    }
     return false;
 }
 

@@ -20,4 +20,7 @@ enum { FC_AWAIT_READ_US = 500 * 1000, FC_AWAIT_LABELS_US = 5 * 1000 * 1000 };
 enum fc_err fc_client_extras(struct fc_client *client, const struct fc_hash *participant,
                              const struct fc_hash *key_hash, struct fc_offer_extras *out);
 
+/* Roughly how many offers wait to be assembled; 0 after an error. */
+enum fc_err fc_client_pending_offers(struct fc_client *client, uint64_t *count);
+
 #endif

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "node/control/cli/client_signing.h"
+#include "node/control/cli/client_status.h"
 #include "node/control/cli/prompt.h"
 #include "node/formats/hazards/hazard.h"
 #include "node/formats/table/sheet_problem.h"
@@ -36,7 +37,7 @@ static enum fc_err poll_node(const struct fc_cli *cli, struct fc_client *client,
     uint64_t until_ms = 0, bytes_in = 0;
     for (bool has_explained = false;; usleep(POLL_US)) {
         struct fc_signing_report report;
-        struct fc_message_status status;
+        struct fc_client_status status;
         enum fc_err err = fc_client_signing(client, false, &report);
         if (err != FC_OK || is_reached(&report))
             return err;
@@ -47,7 +48,7 @@ static enum fc_err poll_node(const struct fc_cli *cli, struct fc_client *client,
         const bool is_new = status.now_ms - status.started_ms < CONFIRMATION_WAIT_MS;
         if (until_ms == 0)
             until_ms = now_ms + (is_new ? CONFIRMATION_WAIT_MS : SETTLED_WAIT_MS);
-        if (status.core.loading > 0 && status.bytes_in != bytes_in)
+        if (status.loading > 0 && status.bytes_in != bytes_in)
             until_ms = now_ms + CONFIRMATION_WAIT_MS;
         bytes_in = status.bytes_in;
         if (now_ms >= until_ms)

@@ -1,10 +1,12 @@
 #include "node/control/cli/default_participant.h"
 
+#include "node/control/cli/client_status.h"
+
 enum fc_exit fc_client_participant_or_operator(struct fc_cli *cli, struct fc_client *client,
                                                const char *name, const char *argument,
                                                struct fc_hash *id)
 {
-    struct fc_message_status status;
+    struct fc_client_status status;
     if (name) {
         if (fc_client_find_participant(cli, client, name, id) != FC_OK)
             return cli->status;

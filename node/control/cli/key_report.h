@@ -1,26 +1,18 @@
-/* The part of `fedcat status` that lists feed keys which cannot sign. A report is the node's
- * response to FC_VERB_KEY_PROBLEMS: a MessagePack array of [reason, key name, participant,
- * participant's name]. */
+/* The feed keys that cannot sign. A report is the node's answer to KEY_PROBLEMS, or NULL. */
 #ifndef FC_NODE_CONTROL_CLI_KEY_REPORT_H
 #define FC_NODE_CONTROL_CLI_KEY_REPORT_H
 
-#include "node/control/cli/client.h"
+#include "node/control/cli/answer.h"
 #include "node/state/home/key_problems.h"
-#include "store/util/json/json.h"
 
-/* Appends the node's report, or nothing if the call fails. */
-void fc_key_report_fetch(struct fc_client *client, struct fc_buf *report);
-void fc_key_report_print(struct fc_span report);
+/* Prints the lines of `fedcat status` about them. */
+void fc_key_report_print(struct fc_client *client);
 
-/* Adds the member `unusable_keys` to an open object. */
-void fc_key_report_json(struct fc_json *json, struct fc_span report);
-
-/* Calls `visit` for each key. `problem` is valid only during the call. */
-void fc_key_report_each(struct fc_span report,
-                        void (*visit)(void *ctx, const struct fc_key_problem *problem), void *ctx);
+/* Returns the reason of an item of "unusable_keys". */
+enum fc_key_reason fc_key_report_reason(const struct fc_json_value *key);
 
 /* Whether the participant's key has this problem. */
-bool fc_key_report_has(struct fc_span report, const struct fc_hash *participant,
+bool fc_key_report_has(const struct fc_json_value *report, const struct fc_hash *participant,
                        enum fc_key_reason reason);
 
 #endif

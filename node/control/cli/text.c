@@ -40,6 +40,36 @@ enum fc_err fc_cli_print_json_line(struct fc_json *json)
     return err;
 }
 
+enum fc_exit fc_cli_done(struct fc_cli *cli, enum fc_exit status, const char *name,
+                         const char *value)
+{
+    if (status != FC_EXIT_OK || !cli->json)
+        return status;
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_text(json, name, value);
+    fc_json_end(json);
+    return fc_cli_print_json(cli, json);
+}
+
+static bool is_standard_output(const char *path)
+{
+    return !path || strcmp(path, "-") == 0;
+}
+
+enum fc_exit fc_cli_check_data_output(const struct fc_cli *cli, const char *path)
+{
+    if (!cli->json || !is_standard_output(path))
+        return FC_EXIT_OK;
+    fc_cli_warn(cli, "this output is not JSON: leave out --json, or add --out FILE");
+    return FC_EXIT_USAGE;
+}
+
+enum fc_exit fc_cli_wrote(struct fc_cli *cli, enum fc_exit status, const char *path)
+{
+    return is_standard_output(path) ? status : fc_cli_done(cli, status, "file", path);
+}
+
 enum fc_exit fc_cli_config_fail(struct fc_cli *cli, enum fc_err err, const char *fault)
 {
     fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path, fault[0] ? fault : fc_err_text(err));

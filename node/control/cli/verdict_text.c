@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "node/control/cli/answer.h"
 #include "node/os/terminal.h"
 
 /* The columns at which values start in `get --about` and in `status`. */
@@ -43,21 +44,15 @@ static enum fc_err fetch_verdict(struct fc_client *client, const struct fc_messa
                                  struct fc_json_value **verdict)
 {
     struct fc_buf arguments = {};
-    struct fc_unpack in;
-    *verdict = nullptr;
     fc_pack_array(&arguments, 2);
     fc_message_put_hash(&arguments, &entry->participant);
     fc_message_put_hash(&arguments, &entry->entry.key_hash);
-    enum fc_err err = fc_client_call(client, FC_VERB_VERDICT, &arguments, &in);
-    if (err != FC_OK)
-        return err == FC_E_MISSING ? FC_OK : err;
-    fc_unpack_array(&in, 1, 1);
-    err = fc_json_parse(fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX), verdict, nullptr);
+    const enum fc_err err = fc_client_answer(client, FC_VERB_VERDICT, &arguments, verdict);
     if (err == FC_OK && !fc_json_get_text(*verdict, "conforms")) {
         fc_json_free(*verdict);
         *verdict = nullptr;
     }
-    return err;
+    return err == FC_E_MISSING ? FC_OK : err;
 }
 
 enum fc_err fc_verdict_print_entry(struct fc_client *client, const struct fc_message_entry *entry)
@@ -94,40 +89,45 @@ enum fc_err fc_verdict_entry_json(struct fc_json *json, struct fc_client *client
                                   const struct fc_message_entry *entry)
 {
     struct fc_json_value *verdict;
-    struct fc_buf text = {};
-    enum fc_err err = fetch_verdict(client, entry, &verdict);
-    if (verdict)
-        err = fc_json_dump(verdict, &text);
-    if (verdict && err == FC_OK) {
+    const enum fc_err err = fetch_verdict(client, entry, &verdict);
+    if (verdict) {
         fc_json_text(json, "conforms", fc_json_get_text(verdict, "conforms"));
-        fc_json_made(json, "validation", fc_buf_span(&text)); /* inserts `text` as raw JSON */
+        fc_json_copy(json, "validation", verdict);
     }
-    fc_buf_finish(&text);
     fc_json_free(verdict);
     return err;
 }
 
-void fc_verdict_print_counts(const uint64_t entries[FC_VERDICTS])
+uint64_t fc_verdict_count_of(const struct fc_json_value *report, enum fc_verdict verdict)
 {
-    uint64_t yes = entries[FC_VERDICT_YES], no = entries[FC_VERDICT_NO];
-    printf("%" PRIu64 " %s, %" PRIu64 " %s not", yes,
-           yes == 1 ? "entry conforms" : "entries conform", no, no == 1 ? "does" : "do");
-    if (entries[FC_VERDICT_NO_RULE] > 0)
-        printf(", no rule applies to %" PRIu64, entries[FC_VERDICT_NO_RULE]);
-    if (entries[FC_VERDICT_UNCHECKED] > 0)
-        printf(", %" PRIu64 " could not be checked", entries[FC_VERDICT_UNCHECKED]);
+    return fc_json_uint_of(fc_json_get(report, "entries"), fc_verdict_name(verdict));
 }
 
-void fc_verdict_print_status(const struct fc_verdict_counts *counts, bool running)
+void fc_verdict_print_counts(const struct fc_json_value *report)
 {
-    uint64_t total = 0, pending = counts->entries[FC_VERDICT_PENDING];
-    if (fc_hash_is_zero(&counts->rules))
-        return;
-    for (size_t i = 0; i < FC_VERDICTS; i++)
-        total += counts->entries[i];
-    printf("%-*s", STATUS_INDENT, "validation");
-    fc_verdict_print_counts(counts->entries);
+    const uint64_t yes = fc_verdict_count_of(report, FC_VERDICT_YES);
+    const uint64_t no = fc_verdict_count_of(report, FC_VERDICT_NO);
+    const uint64_t no_rule = fc_verdict_count_of(report, FC_VERDICT_NO_RULE);
+    const uint64_t unchecked = fc_verdict_count_of(report, FC_VERDICT_UNCHECKED);
+    printf("%" PRIu64 " %s, %" PRIu64 " %s not", yes,
+           yes == 1 ? "entry conforms" : "entries conform", no, no == 1 ? "does" : "do");
+    if (no_rule > 0)
+        printf(", no rule applies to %" PRIu64, no_rule);
+    if (unchecked > 0)
+        printf(", %" PRIu64 " could not be checked", unchecked);
     putchar('\n');
+}
+
+void fc_verdict_print_status(const struct fc_json_value *report, bool running)
+{
+    const uint64_t pending = fc_verdict_count_of(report, FC_VERDICT_PENDING);
+    uint64_t total = 0;
+    if (!report)
+        return;
+    for (enum fc_verdict verdict = FC_VERDICT_YES; verdict <= FC_VERDICT_PENDING; verdict++)
+        total += fc_verdict_count_of(report, verdict);
+    printf("%-*s", STATUS_INDENT, "validation");
+    fc_verdict_print_counts(report);
     if (pending > 0)
         printf("%*s%" PRIu64 " of %" PRIu64 " entries checked so far; %s\n", STATUS_INDENT, "",
                total - pending, total,

@@ -1,4 +1,5 @@
 #include "node/control/conditions/internal.h"
+#include "node/control/reports/status.h"
 #include "node/control/rpc/call.h"
 
 /* A set of conditions has a bit for each. */
@@ -98,45 +99,30 @@ void fc_conditions_collect(const struct fc_condition_inputs *inputs, struct fc_c
 enum fc_err fc_conditions_of_service(struct fc_service *service, uint64_t now_ms,
                                      struct fc_conditions *out)
 {
-    struct fc_call call = {.service = service, .replica = service->replica, .now_ms = now_ms};
-    struct fc_message_status status;
-    struct fc_unpack in;
-    /* Call the handler of FC_VERB_STATUS directly, without arguments, and parse its response. */
-    fc_unpack_init(&call.in, fc_span(nullptr, 0));
-    enum fc_err err = service->home ? fc_service_status(&call) : FC_E_MISSING;
+    struct fc_snapshot own = {};
+    struct fc_node_status status;
+    if (!service->home)
+        return FC_E_MISSING;
+    enum fc_err err = service->snapshot ? FC_OK : fc_snapshot_make(service, &own);
     if (err == FC_OK)
-        err = fc_buf_check(&call.body);
-    if (err == FC_OK) {
-        fc_unpack_init(&in, fc_buf_span(&call.body));
-        fc_message_get_status(&in, &status);
-        err = fc_unpack_end(&in);
-    }
+        err = fc_node_status_read(service, service->snapshot ? service->snapshot : &own, now_ms,
+                                  &status);
     if (err == FC_OK)
         fc_conditions_collect(
             &(struct fc_condition_inputs){service->home, service->replica, service->board, &status},
             out);
-    fc_buf_finish(&call.body);
+    fc_snapshot_finish(&own);
     return err;
 }
 
-/* Handles FC_VERB_CONDITIONS. The response holds the conditions as JSON. */
 enum fc_err fc_service_conditions(struct fc_call *call)
 {
     struct fc_conditions conditions = {};
-    struct fc_buf text = {};
-    /* Check that the request's arguments were well-formed. */
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK)
         err = fc_conditions_of_service(call->service, call->now_ms, &conditions);
-    if (err == FC_OK) {
-        struct fc_json *json = fc_json_create();
-        fc_conditions_json(json, nullptr, &conditions);
-        err = fc_json_write(json, &text);
-        fc_json_destroy(json);
-    }
-    fc_pack_array(&call->body, 1);
-    fc_pack_bin(&call->body, fc_buf_span(&text));
-    fc_buf_finish(&text);
+    if (err == FC_OK)
+        fc_conditions_json(fc_call_json(call), "conditions", &conditions);
     fc_conditions_finish(&conditions);
     return err;
 }

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_CONTROL_CONDITIONS_COLLECT_H
 #define FC_NODE_CONTROL_CONDITIONS_COLLECT_H
 
-#include "node/control/rpc/message.h"
+#include "node/control/rpc/node_status.h"
 #include "node/control/rpc/service.h"
 #include "node/state/conditions/board.h"
 
@@ -11,7 +11,7 @@ struct fc_condition_inputs {
     struct fc_replica *replica; /* the event loop's, or a reader's */
     /* the conditions that the daemon's tasks have raised; NULL if the node is stopped */
     struct fc_board *board;
-    const struct fc_message_status *status; /* from FC_VERB_STATUS */
+    const struct fc_node_status *status;
 };
 
 /* Runs all checks and adds the conditions that hold to `out`. A check that fails is reported as
@@ -19,8 +19,7 @@ struct fc_condition_inputs {
  * could not check stay as they were. */
 void fc_conditions_collect(const struct fc_condition_inputs *inputs, struct fc_conditions *out);
 
-/* Like fc_conditions_collect, but gets the status from the service. Returns the errors of
- * FC_VERB_STATUS. */
+/* Like fc_conditions_collect, but gets the status from the service. Returns the store's errors. */
 enum fc_err fc_conditions_of_service(struct fc_service *service, uint64_t now_ms,
                                      struct fc_conditions *out);
 

@@ -19,7 +19,7 @@ static void add_expiring_certificate(const struct fc_condition_check *check,
 
 enum fc_err fc_conditions_check_membership(const struct fc_condition_check *check)
 {
-    const struct fc_message_status *status = check->status;
+    const struct fc_node_status *status = check->status;
     /* `endings` lists the first few hosted participants whose certificates have expired or soon
      * will. The others are only counted. */
     for (uint32_t i = 0; i < status->ending_count; i++)

@@ -10,7 +10,7 @@ struct fc_condition_check {
     const struct fc_home *home;
     struct fc_replica *replica;
     struct fc_board *board; /* NULL if the node is stopped */
-    const struct fc_message_status *status;
+    const struct fc_node_status *status;
     const struct fc_config *config; /* as it is in the file, or the defaults if that is invalid */
     uint64_t now_ms;
     struct fc_conditions *out;

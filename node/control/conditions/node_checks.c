@@ -9,7 +9,7 @@
 
 #include "node/control/conditions/internal.h"
 #include "node/control/render/record_text.h"
-#include "node/control/render/show.h"
+#include "node/control/reports/status.h"
 #include "node/os/clock.h"
 #include "node/state/conditions/damage_mark.h"
 #include "node/state/conditions/last_backup.h"
@@ -23,7 +23,7 @@ enum { BEHIND_AFTER_MS = 3600 * 1000 };
 
 static void check_peers(const struct fc_condition_check *check)
 {
-    const struct fc_message_status *status = check->status;
+    const struct fc_node_status *status = check->status;
     const struct fc_core_status *core = &status->core;
     /* When the node was last in sync or, if it never was, when it started. */
     const uint64_t synced_ms = core->synced_ms ? core->synced_ms : status->started_ms;
@@ -36,7 +36,7 @@ static void check_peers(const struct fc_condition_check *check)
     if (core->open > 0 && core->current_with == 0 && check->now_ms > synced_ms + BEHIND_AFTER_MS)
         fc_conditions_add_count(check->out, FC_CONDITION_BEHIND, 1);
 
-    const char *unready_reason = fc_show_unready(status);
+    const char *unready_reason = fc_node_why_unready(status);
     /* A node that is catching up after a restore has a condition of its own. Scripts search the
      * output of `status` for "in sync", so a reason that contains those words is reworded. */
     if (unready_reason && !status->health.restored)
@@ -47,13 +47,13 @@ static void check_peers(const struct fc_condition_check *check)
 
 enum fc_err fc_conditions_check_network(const struct fc_condition_check *check)
 {
-    const struct fc_message_status *status = check->status;
+    const struct fc_node_status *status = check->status;
     struct fc_conditions *out = check->out;
-    /* The node is not a member if it has left or its operator is revoked. fc_show_refused covers a
-     * third case: the node takes itself for a member, but at least half of the members that it
+    /* The node is not a member if it has left or its operator is revoked. fc_node_is_refused covers
+     * a third case: the node takes itself for a member, but at least half of the members that it
      * reaches do not. */
     if (status->health.left || status->health.membership == FC_MEMBERSHIP_REVOKED ||
-        fc_show_refused(status))
+        fc_node_is_refused(status))
         fc_conditions_add_count(out, FC_CONDITION_NOT_A_MEMBER, 1);
     else if (status->running)
         check_peers(check);
@@ -169,7 +169,7 @@ static void check_bootstrap_file(const struct fc_condition_check *check)
 
 enum fc_err fc_conditions_check_storage(const struct fc_condition_check *check)
 {
-    const struct fc_message_status *status = check->status;
+    const struct fc_node_status *status = check->status;
     if (status->store_fault.len > 0)
         fc_conditions_add(check->out, FC_CONDITION_STORE_FAILING, "%.*s",
                           (int)status->store_fault.len, (const char *)status->store_fault.data);

@@ -46,11 +46,11 @@ enum fc_err fc_service_decision(struct fc_call *call)
 
     err = fc_decision_details_read(call->replica, held, &key_buf, &details);
     if (err == FC_OK) {
-        fc_pack_array(&call->body, 4);
-        fc_pack_uint(&call->body, details.received.time_ms);
-        fc_pack_uint(&call->body, details.received.exact);
-        fc_pack_str(&call->body, details.key);
-        fc_pack_uint(&call->body, details.imposed);
+        struct fc_json *json = fc_call_json(call);
+        fc_json_uint(json, "received_ms", details.received.time_ms);
+        fc_json_bool(json, "received_exact", details.received.exact);
+        fc_json_span(json, "key", details.key);
+        fc_json_uint(json, "imposed", details.imposed);
     }
     fc_buf_finish(&key_buf);
     return err;

@@ -36,24 +36,17 @@ static void finding_json(void *ctx, const struct fc_finding *finding)
 enum fc_err fc_service_governance(struct fc_call *call)
 {
     struct fc_settlement settlement;
-    struct fc_buf text = {};
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK)
         err = fc_settling_state(call->replica, &settlement);
     if (err != FC_OK)
         return err;
-    struct fc_json *json = fc_json_create();
-    fc_json_object(json, nullptr);
+    struct fc_json *json = fc_call_json(call);
+    fc_json_object(json, "governance");
     settlement_json(json, &settlement, call->service->settle_after_ms);
     fc_json_array(json, "warnings");
     err = fc_findings_each(call->service->home, call->replica, call->now_ms, finding_json, json);
     fc_json_end(json);
     fc_json_end(json);
-    if (err == FC_OK)
-        err = fc_json_write(json, &text);
-    fc_json_destroy(json);
-    fc_pack_array(&call->body, 1);
-    fc_pack_bin(&call->body, fc_buf_span(&text));
-    fc_buf_finish(&text);
     return err;
 }

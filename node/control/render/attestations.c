@@ -100,15 +100,10 @@ void fc_attestations_packed_json(struct fc_json *json, struct fc_span packed, ui
 {
     struct fc_arena arena = {};
     struct fc_attestations attestations;
-    if (fc_attestations_unpack(packed, &arena, &attestations) == FC_OK) {
+    if (fc_attestations_unpack(packed, &arena, &attestations) == FC_OK)
         fc_attestations_json(json, attestations, now_ms);
-    } else {
-        /* Mark the JSON writer's buffer as failed, so that writing the document reports an
-         * error. */
-        struct fc_buf *out = fc_json_members(json);
-        if (out)
-            out->failed = true;
-    }
+    else
+        fc_json_fail(json);
     fc_arena_finish(&arena);
 }
 

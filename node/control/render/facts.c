@@ -54,7 +54,7 @@ void fc_facts_json(struct fc_json *json, const struct fc_document_fact *facts, u
     }
 }
 
-/* Whether the detail rows (node/http/rows) already show this field in full. */
+/* Whether the detail rows (node/control/rows) already show this field in full. */
 static bool is_in_rows(int field)
 {
     return field == FC_FACT_CONDITIONS || field == FC_FACT_CATEGORIES ||

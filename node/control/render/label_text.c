@@ -188,6 +188,8 @@ void fc_label_alerts_json(struct fc_json *json, const struct fc_label_alerts *al
         fc_json_hash(json, "participant", &alert->participant);
         fc_json_text(json, "reason", fc_alert_reason_name(alert->reason));
         fc_json_text(json, "scheme", fc_code_without_edition(alert->scheme)->code);
+        if (fc_code_without_edition(alert->scheme) != alert->scheme)
+            fc_json_text(json, "edition", alert->scheme->code);
         fc_json_text(json, "text", alert->scheme->name);
         fc_json_text(json, "issuer_name", alert->issuer);
         fc_json_time(json, "valid_until", alert->until_ms);

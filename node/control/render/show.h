@@ -43,24 +43,6 @@ void fc_show_head_json(struct fc_json *json, const char *key, const struct fc_re
 /* As `ops_max`: all operations. Any other limit adds the member "op_counts", which counts all. */
 #define FC_SHOW_ALL_OPS UINT64_MAX
 
-/* The answer to "in sync?": "in sync", "catching up", "no peers", "not a member", "not running". */
-const char *fc_show_sync(const struct fc_message_status *status);
-/* The same, but "behind: no room" where that is the reason. The JSON member "sync" has a closed list
- * of values, so this is for people and for the header Fedcat-Sync. */
-const char *fc_show_sync_in_full(const struct fc_message_status *status);
-/* Whether the node takes itself for a member, but at least half of the members it reaches do not.
- */
-bool fc_show_refused(const struct fc_message_status *status);
-/* Why the node should not get requests, in a few words; NULL if it is ready. A node that loses its
- * peers stays ready, but one that has not been in sync since it started is not. */
-const char *fc_show_unready(const struct fc_message_status *status);
-bool fc_show_ready(const struct fc_message_status *status);
-const char *fc_show_peer_state(enum fc_peer_state state);
-/* Only the members, for an object that the caller has opened. */
-void fc_show_status_members(struct fc_json *json, const struct fc_message_status *status);
-void fc_show_peer_members(struct fc_json *json, const struct fc_message_peer *peer);
-void fc_show_peer_json(struct fc_json *json, const struct fc_message_peer *peer);
-
 /* What a document says of itself (store/model/description/document.h), as a JSON object; null when
  * it says nothing.
  */

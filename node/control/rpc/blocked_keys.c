@@ -11,30 +11,36 @@
 #include "node/state/home/local_members.h"
 #include "store/core/ledger/rules.h"
 
+enum { PAGE_BLOCKS = 1000 };
+
 struct listing {
     struct fc_replica *replica;
-    /* If `page.call` is NULL, nothing is listed, and only `blocked_entries` is counted. */
-    struct fc_page page;
+    struct fc_json *json;     /* an open array; if NULL, only `blocked_entries` is counted */
+    uint32_t count;           /* of the blocks in it */
     uint64_t skip;            /* the number of blocks that earlier pages have listed */
     uint64_t blocked_entries; /* the number of blocked keys under which the feed has an entry */
     struct fc_span name;      /* of the current participant */
 };
 
-/* Appends [participant, key hash, record hash, participant's name, key, reason, serial, is lifted].
- * `ruling->held` is the takedown record that carries the rule. */
+/* `ruling->held` is the takedown record that carries the rule. */
 static void put_block(struct listing *listing, const struct fc_ruling *ruling, struct fc_span key)
 {
-    struct fc_buf *out = &listing->page.items;
-    fc_pack_array(out, 8);
-    fc_message_put_hash(out, &ruling->held->takedown.participant);
-    fc_message_put_hash(out, &ruling->held->takedown.key);
-    fc_message_put_hash(out, &ruling->held->record.hash);
-    fc_pack_str(out, listing->name);
-    fc_pack_str(out, key);
-    fc_pack_str(out, ruling->rule.reason);
-    fc_pack_uint(out, ruling->rule.serial);
-    fc_pack_uint(out, ruling->rule.kind == FC_RULE_LIFT);
-    listing->page.count++;
+    struct fc_json *json = listing->json;
+    fc_json_object(json, nullptr);
+    fc_json_hash(json, "participant", &ruling->held->takedown.participant);
+    fc_json_span(json, "name", listing->name);
+    if (key.len > 0)
+        fc_json_span(json, "key", key);
+    else
+        fc_json_null(json, "key");
+    fc_json_hash(json, "key_hash", &ruling->held->takedown.key);
+    fc_json_span(json, "reason", ruling->rule.reason);
+    fc_json_uint(json, "serial", ruling->rule.serial);
+    fc_json_hash(json, "record", &ruling->held->record.hash);
+    if (ruling->rule.kind == FC_RULE_LIFT)
+        fc_json_bool(json, "lifted", true);
+    fc_json_end(json);
+    listing->count++;
 }
 
 /* Lists a block, or a lifted block whose document is still absent. FC_E_AGAIN means that the page
@@ -55,10 +61,10 @@ static enum fc_err list_block(void *ctx, const struct fc_ruling *ruling)
     if (blocked && has_entry)
         listing->blocked_entries++;
 
-    if (err == FC_OK && listed && listing->page.call) {
+    if (err == FC_OK && listed && listing->json) {
         if (listing->skip > 0)
             listing->skip--;
-        else if (fc_page_room(&listing->page))
+        else if (listing->count < PAGE_BLOCKS)
             put_block(listing, ruling, has_entry ? entry.key : fc_span_str(""));
         else
             err = FC_E_AGAIN;
@@ -95,16 +101,19 @@ static enum fc_err list_blocks(struct listing *listing, const struct fc_hash *on
  * `hosted`, it lists only the blocks of participants whose feed keys are on this node. */
 enum fc_err fc_service_blocks(struct fc_call *call)
 {
-    struct listing listing = {.replica = call->replica, .page = {.call = call, .max = UINT16_MAX}};
+    struct listing listing = {.replica = call->replica, .json = fc_call_json(call)};
     struct fc_hash participant;
     const struct fc_hash *only =
         fc_message_get_hash_or_nil(&call->in, &participant) ? &participant : nullptr;
     bool hosted = fc_unpack_uint(&call->in, 1) == 1;
     listing.skip = fc_unpack_uint(&call->in, UINT64_MAX);
     enum fc_err err = fc_call_ready(call);
+    fc_json_array(listing.json, "blocks");
     if (err == FC_OK && (!hosted || call->service->home))
         err = list_blocks(&listing, only, hosted ? call->service->home : nullptr);
-    return fc_page_end(&listing.page, err);
+    fc_json_end(listing.json);
+    fc_json_bool(listing.json, "more", err == FC_E_AGAIN);
+    return err == FC_E_AGAIN ? FC_OK : err;
 }
 
 /* Counts the blocked entries of the participants whose feed keys are in `home`. */
@@ -125,8 +134,8 @@ enum fc_err fc_service_lifted(struct fc_call *call)
     const enum fc_err err = fc_call_ready(call);
     if (err != FC_OK)
         return err;
-    fc_pack_array(&call->body, 1);
-    fc_pack_uint(&call->body, fc_withheld_is_lifted(call->replica, &participant, &key_hash));
+    fc_json_bool(fc_call_json(call), "lifted",
+                 fc_withheld_is_lifted(call->replica, &participant, &key_hash));
     return FC_OK;
 }
 

@@ -11,6 +11,16 @@ enum fc_err fc_call_ready(struct fc_call *call)
     return fc_unpack_end(&call->in);
 }
 
+struct fc_json *fc_call_json(struct fc_call *call)
+{
+    if (!call->json) {
+        call->json = fc_json_create();
+        call->body.failed |= !call->json;
+        fc_json_object(call->json, nullptr);
+    }
+    return call->json;
+}
+
 /* Sets the message that is sent with the response's error code. */
 void fc_call_say(struct fc_call *call, const char *format, ...)
 {

@@ -14,6 +14,7 @@ struct fc_call {
     uint64_t now_ms;
     struct fc_unpack in; /* the arguments, past their array header */
     struct fc_buf body;
+    struct fc_json *json; /* see fc_call_json */
     char text[640]; /* what to say beside the code */
     bool is_store_sound; /* the error is not the store's, whatever its code */
 };
@@ -33,11 +34,14 @@ FC_VERB_TABLE(FC_HANDLER)
 /* Whether no node runs, and a handler may do a node's background work in transactions of its own. */
 bool fc_service_is_offline(const struct fc_service *service);
 
+/* The open object that becomes the body. What is open is closed when the handler returns. */
+struct fc_json *fc_call_json(struct fc_call *call);
+
 /* FC_OK when the arguments were whole and well-formed. */
 enum fc_err fc_call_ready(struct fc_call *call);
 void fc_call_say(struct fc_call *call, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
-/* Takes back all that a verb has written, and returns `err` unless that fails. */
+/* Rolls back the transaction of a verb that writes, and returns `err` unless that fails. */
 enum fc_err fc_call_undo(struct fc_call *call, enum fc_err err);
 
 /* A page of an answer: items until it is full. */

@@ -112,3 +112,12 @@ void fc_warnings_json(struct fc_json *json, uint32_t warnings)
             fc_json_text(json, nullptr, fc_warnings[i].name);
     fc_json_end(json);
 }
+
+uint32_t fc_warnings_read(const struct fc_json_value *object)
+{
+    uint32_t warnings = 0;
+    const struct fc_json_value *names = fc_json_get(object, "warnings");
+    for (size_t i = 0; i < fc_json_count(names); i++)
+        warnings |= bit_named(fc_json_as_text(fc_json_at(names, i)));
+    return warnings;
+}

@@ -11,8 +11,7 @@
 
 /* Each row is X(id, name in the API, whether the warning is severe, explanation). The explanation
  * is the id of a translated message, or NULL. The web page labels the warning with the message
- * "state.NAME". A warning's position is its bit in the control protocol, so new ones go at the
- * end. */
+ * "state.NAME". */
 #define FC_WARNING_TABLE(X)                                                                        \
     X(DEPRECATED, "deprecated", false, "flag.deprecated")                                          \
     X(ENDED, "ended", false, "flag.ended")                                                         \
@@ -76,5 +75,8 @@ uint32_t fc_warnings_of_credential(const struct fc_credential *credential);
 
 /* Adds "warnings", an array of the warnings' names, to an open JSON object. */
 void fc_warnings_json(struct fc_json *json, uint32_t warnings);
+
+/* The reverse: reads the member "warnings" of an object. */
+uint32_t fc_warnings_read(const struct fc_json_value *object);
 
 #endif

@@ -24,7 +24,7 @@ struct fc_key *fc_service_feed_keys(const struct fc_home *home, size_t *count)
 }
 
 uint64_t fc_service_endings(const struct fc_service *service, uint64_t now_ms,
-                            struct fc_message_ending out[FC_MESSAGE_ENDINGS_MAX])
+                            struct fc_status_ending out[FC_STATUS_ENDINGS_MAX])
 {
     struct fc_local_members hosted = {};
     uint64_t found = 0;
@@ -36,9 +36,9 @@ uint64_t fc_service_endings(const struct fc_service *service, uint64_t now_ms,
         const struct fc_certificate *certificate = &member.certificate->certificate;
         if (member.revocation || !fc_expiry_soon(certificate->not_after_ms, now_ms))
             continue;
-        if (found < FC_MESSAGE_ENDINGS_MAX)
+        if (found < FC_STATUS_ENDINGS_MAX)
             out[found] =
-                (struct fc_message_ending){member.id, certificate->name, certificate->not_after_ms};
+                (struct fc_status_ending){member.id, certificate->name, certificate->not_after_ms};
         found++;
     }
     free(hosted.list);

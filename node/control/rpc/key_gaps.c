@@ -10,7 +10,6 @@
 #include "node/state/home/local_members.h"
 #include "node/state/home/marks.h"
 #include "node/state/restricted/reading_keys.h"
-#include "store/util/append.h"
 
 struct search {
     struct fc_replica *replica;
@@ -98,26 +97,32 @@ enum fc_err fc_key_gaps_each(const struct fc_home *home, struct fc_replica *repl
     return err;
 }
 
-static void pack_gap(void *ctx, enum fc_key_gap gap, const uint8_t id[32], struct fc_span name)
+const char *fc_key_gap_name(enum fc_key_gap gap)
 {
-    struct fc_page *list = ctx;
-    fc_pack_array(&list->items, 3);
-    fc_pack_uint(&list->items, gap);
-    fc_pack_bin(&list->items, fc_span(id, 32));
-    fc_pack_str(&list->items, name);
-    list->count++;
+    static const char *const names[] = {[FC_GAP_READING_KEY_MISSING] = "reading-key-missing",
+                                        [FC_GAP_READING_KEY_WITHDRAWN] = "reading-key-withdrawn",
+                                        [FC_GAP_GROUPS_UNCONFIRMED] = "groups-unconfirmed",
+                                        [FC_GAP_READING_KEY_UNSAVED] = "reading-key-unsaved",
+                                        [FC_GAP_RECOVERY_KEY_UNSAVED] = "recovery-key-unsaved",
+                                        [FC_GAP_GOVERNOR_KEY_UNSAVED] = "governor-key-unsaved"};
+    return names[gap];
+}
+
+static void put_gap(void *json, enum fc_key_gap gap, const uint8_t id[32], struct fc_span name)
+{
+    fc_json_object(json, nullptr);
+    fc_json_text(json, "gap", fc_key_gap_name(gap));
+    fc_json_hex(json, gap == FC_GAP_GOVERNOR_KEY_UNSAVED ? "governor" : "participant", id, 32);
+    fc_json_span(json, "name", name);
+    fc_json_end(json);
 }
 
 enum fc_err fc_service_key_gaps(struct fc_call *call)
 {
-    struct fc_page list = {};
-    enum fc_err err = call->service->home ? fc_call_ready(call) : FC_E_MISSING;
-    if (err == FC_OK)
-        err = fc_key_gaps_each(call->service->home, call->replica, pack_gap, &list);
-    fc_pack_array(&call->body, list.count);
-    fc_buf_put(&call->body, fc_buf_span(&list.items));
-    if (err == FC_OK)
-        err = fc_buf_check(&list.items);
-    fc_buf_finish(&list.items);
-    return err;
+    struct fc_json *json = fc_call_json(call);
+    const enum fc_err err = call->service->home ? fc_call_ready(call) : FC_E_MISSING;
+    if (err != FC_OK)
+        return err;
+    fc_json_array(json, "key_gaps");
+    return fc_key_gaps_each(call->service->home, call->replica, put_gap, json);
 }

@@ -1,13 +1,11 @@
 /* Key gaps: what the operator must still do about the keys in this home, either after a key
- * recovery or to be prepared for one. The verb KEY_GAPS lists them, each as [gap, participant id or
- * governor's key, name]. */
+ * recovery or to be prepared for one. The verb KEY_GAPS lists them. */
 #ifndef FC_NODE_CONTROL_RPC_KEY_GAPS_H
 #define FC_NODE_CONTROL_RPC_KEY_GAPS_H
 
 #include "node/state/home/home.h"
 #include "store/core/replica/replica.h"
 
-/* The numbers are part of the response. */
 enum fc_key_gap {
     /* The node signs for a participant, but lacks the secret half of its published reading key. */
     FC_GAP_READING_KEY_MISSING,
@@ -19,6 +17,9 @@ enum fc_key_gap {
     FC_GAP_RECOVERY_KEY_UNSAVED,
     FC_GAP_GOVERNOR_KEY_UNSAVED,
 };
+
+/* The name in JSON, such as "reading-key-missing". */
+const char *fc_key_gap_name(enum fc_key_gap gap);
 
 typedef void fc_key_gap_visitor(void *ctx, enum fc_key_gap gap, const uint8_t id[32],
                                 struct fc_span name);

@@ -27,8 +27,8 @@ enum fc_err fc_service_pending_offers(struct fc_call *call)
         return err;
     fc_service_refresh_offers(call->service);
     err = fc_offers_state(call->replica, &state);
-    fc_pack_array(&call->body, 1);
-    fc_pack_uint(&call->body, state.pending);
+    if (err == FC_OK)
+        fc_json_uint(fc_call_json(call), "pending_offers", state.pending);
     return err;
 }
 

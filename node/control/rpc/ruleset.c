@@ -13,8 +13,7 @@ enum fc_err fc_service_ruleset(struct fc_call *call)
         return err;
     /* If no rule set is in force, this leaves the hash zero, which is the answer. */
     (void)fc_ruleset_ruling(fc_replica_ledger(call->replica), &ruling);
-    fc_pack_array(&call->body, 1);
-    fc_message_put_hash(&call->body, &ruling.hash);
+    fc_json_hash(fc_call_json(call), "rules", &ruling.hash);
     return FC_OK;
 }
 

@@ -73,13 +73,12 @@ enum fc_err fc_service_read(struct fc_span response, enum fc_err *code, struct f
     fc_unpack_array(&in, RESPONSE_FIELDS, RESPONSE_FIELDS);
     *code = (enum fc_err) - (int)fc_unpack_uint(&in, INT16_MAX);
     *text = fc_unpack_str(&in, TEXT_BYTES_MAX);
-    *body = fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX);
+    *body = fc_unpack_bin(&in, FC_RESPONSE_BODY_BYTES_MAX);
     return fc_unpack_end(&in);
 }
 
 enum fc_err fc_service_hello(struct fc_call *call)
 {
-    fc_pack_array(&call->body, 0);
     return fc_call_ready(call);
 }
 
@@ -122,6 +121,10 @@ static enum fc_err handle(struct fc_service *service, struct fc_span request, ui
     if (err == FC_OK) {
         err = fc_buf_check(&call.body);
     }
+    if (err == FC_OK && call.json) {
+        err = fc_json_write(call.json, &call.body);
+    }
+    fc_json_destroy(call.json);
     fc_service_response(err, call.text, err == FC_OK ? fc_buf_span(&call.body) : fc_span(NULL, 0),
                         response);
     fc_buf_finish(&call.body);

@@ -3,8 +3,8 @@
  * store and calls the same handler (node/control/cli/client.h).
  *
  * A request is the canonical array [release, verb, arguments], a response [code, text, body];
- * `arguments` and `body` are binary that holds a canonical array, whose fields stand beside the
- * verb below. A name in capitals is a structure of node/control/rpc/message.h. Long answers are
+ * `arguments` is binary that holds a canonical array, and `body` holds JSON or such an array. Their
+ * fields stand beside the verbs below. A name in capitals is a structure of node/control/rpc/message.h. Long answers are
  * asked for page by page: nothing is kept between two requests.
  *
  * A node answers only requests of its own release, so verbs and their fields may change freely from
@@ -24,6 +24,9 @@
 #define FC_OTHER_RELEASE                                                                           \
     "the running node and this command are of different releases: restart the node"
 
+/* The member of a JSON answer with what only the command needs. --json leaves it out. */
+#define FC_ANSWER_DETAILS "details"
+
 enum { FC_SERVICE_PAGE_BYTES = 512 * 1024 };
 enum {
     /* Before the arguments come the array's header, the release with its header, and the verb. */
@@ -31,15 +34,62 @@ enum {
     /* A batch of documents with their frames' overhead, and room. */
     FC_REQUEST_BYTES_MAX = 8 * 1024 * 1024,
     FC_RESPONSE_BYTES_MAX = 8 * 1024 * 1024,
-    FC_RESPONSE_CARD_BYTES_MAX = 16 * 1024, /* of one search hit */
+    /* Of a whole body. A page of hits is as large as in the API, whatever its documents hold. */
+    FC_RESPONSE_BODY_BYTES_MAX = 1024 * 1024 * 1024,
 };
 
 /* clang-format off */
 /*  verb, its handler and number, whether it writes; arguments -> body */
-#define FC_VERB_TABLE(X)                                                                           \
-    X(STATUS, status, 1, false)                 /* [] -> STATUS */                                 \
-    X(PEERS, peers, 2, false)                   /* [] -> [PEER...] */                              \
-    X(DIGEST, digest, 3, false)                 /* [] -> [hash, feeds, entries, bytes] */          \
+
+/* These only read, and answer with a JSON object. */
+#define FC_JSON_VERBS(X)                                                                           \
+    X(HELLO, hello, 31, false)                  /* [] -> no body; shows that the releases are      \
+                                                   equal */                                        \
+    X(STATUS, status, 1, false)                 /* [] */                                           \
+    X(PEERS, peers, 2, false)                   /* [] */                                           \
+    X(HUBS, hubs, 30, false)                    /* [] */                                           \
+    X(SNAPSHOT, snapshot, 13, false)            /* [] -> no body; renews the status for other      \
+                                                   threads */                                      \
+    X(TRANSFER, transfer, 43, false)            /* [] */                                           \
+    X(BOOTSTRAP_REPORT, bootstrap_report, 29, false) /* [] */                                      \
+    X(BOOTSTRAP, bootstrap, 15, false)          /* [] -> a bootstrap file */                       \
+    X(PORTS, ports, 46, false)                  /* [] */                                           \
+    X(CONDITIONS, conditions, 44, false)        /* [] */                                           \
+    X(GOVERNANCE, governance, 78, false)        /* [] */                                           \
+    X(KEY_PROBLEMS, key_problems, 41, false)    /* [] */                                           \
+    X(KEY_GAPS, key_gaps, 88, false)            /* [] */                                           \
+    X(STALE_GROUPS, stale_groups, 86, false)    /* [] */                                           \
+    X(VIEWS, views, 91, false)                  /* [] */                                           \
+    X(DIGEST, digest, 3, false)                 /* [] */                                           \
+    X(SIGNING, signing, 95, false)              /* [whether to open the gate] */                   \
+    X(SEARCH, search, 24, false)                /* as fc_search_arguments_pack */                  \
+    X(NEWS, news, 28, false)                    /* [query, cursor or "" for now] -> new matches    \
+                                                   */                                              \
+    X(REINDEX, reindex, 25, false)              /* []; a running node only begins */               \
+    X(INDEX_RENEWAL, index_renewal, 27, false)  /* [] */                                           \
+    X(PENDING_OFFERS, pending_offers, 73, false) /* [] */                                          \
+    X(SCRUB, scrub, 50, false)                  /* [ticket, or 0 to begin a pass] */               \
+    X(BLOCKS, blocks, 60, false)                /* [participant or nil, hosted only, skip] */      \
+    X(LIFTED, lifted, 100, false)               /* [participant, H(key)] */                        \
+    X(STRAY_COUNT, stray_count, 66, false)      /* [participant] */                                \
+    X(DECISION, decision, 79, false)            /* [hash of a record] */                           \
+    X(RULESET, ruleset, 64, false)              /* [] */                                           \
+    X(VERDICT, verdict, 70, false)              /* [participant, H(key)] */                        \
+    X(VIOLATIONS, violations, 71, false)        /* [participant or nil, source, rows] */           \
+    X(LABELS, labels, 75, false)                /* [participant, only problems, view, position]    \
+                                                   */                                              \
+    X(LABEL_ALERTS, label_alerts, 76, false)    /* [remaining participants or "", position] */     \
+    X(ROW_HOLDERS, row_holders, 98, false)      /* [[[name, website, number...]...]] */            \
+    X(LINKED_DIGEST, linked_digest, 99, false)  /* [participant, H(key)] */                        \
+    X(GROUPS, groups, 84, false)                /* [participant] */                                \
+    X(GROUP, group, 85, false)                  /* [participant, name] */                          \
+    X(COMPARE, compare, 47, false)              /* [node key] -> no body */                        \
+    X(SURVEY, survey, 48, false)                /* [afresh] */                                     \
+    X(BRANCH, branch, 96, false)                /* [node key, participant, afresh] */              \
+    X(OFFERED, offered, 102, false)             /* [participant] */
+
+/* These read records, entries and copies, from which commands sign, prove and plan changes. */
+#define FC_RECORD_VERBS(X)                                                                         \
     X(PARTICIPANTS, participants, 4, false)     /* [after id or nil, max] -> [[PARTICIPANT...],    \
                                                    more] */                                        \
     X(PARTICIPANT, participant, 5, false)       /* [id] -> PARTICIPANT */                          \
@@ -52,20 +102,54 @@ enum {
     X(HISTORY, history, 10, false)              /* [participant, below, max] -> [[[head record,    \
                                                    ops]...], more] */                              \
     X(PROVE, prove, 11, false)                  /* [participant, key] -> [proof] */                \
-    X(RECORDS, records, 12, false)              /* [after index, max, type mask] ->                \
-                                                   [[[index, type, record]...], more] */           \
-    X(RECORD, record, 13, false)                /* [hash] -> [record] */                           \
-    X(CHARTER, charter, 14, false)              /* [version, 0: in force] -> [record, disputed] */ \
-    X(BOOTSTRAP, bootstrap, 15, false)          /* [] -> [federation, [[node key,                  \
-                                                   [endpoint...]]...], [record...]] */             \
+    X(RECORDS, records, 12, false)              /* [after index, max, type mask] -> [[[index,      \
+                                                   type, record]...], more] */                     \
+    X(CHARTER, charter, 14, false)              /* [version, 0: in force] -> [record, disputed]    \
+                                                   */                                              \
+    X(COPY, copy, 26, false)                    /* [] -> of a running node, the store as           \
+                                                   fc_kv_copy writes it: no array but bytes, in    \
+                                                   as many responses as it takes; the last has     \
+                                                   none */                                         \
+    X(COVERED, covered, 61, false)              /* [participant, H(key), its parts instead, after  \
+                                                   or nil] -> [[ENTRY...], more] */                \
+    X(STRAYS, strays, 65, false)                /* [participant, cursor or nil, max] ->            \
+                                                   [[[ENTRY...], more], cursor] */                 \
+    X(PIECE, piece, 62, false)                  /* [hash] -> [piece of a section of the rules] */  \
+    X(ISSUERS, issuers, 72, false)              /* [] -> [state, the issuers that count, written   \
+                                                   as a section] */                                \
+    X(MIRRORS, mirrors, 97, false)              /* [] -> [the mirrors that count, as a section]    \
+                                                   */                                              \
+    X(EXTRAS, extras, 74, false)                /* [participant, H(key)] -> [supplement,           \
+                                                   attestations, provenance, is assembled] */      \
+    X(LABEL_LOSSES, label_losses, 77, false)    /* [participant, [CHANGE...]] -> [0 if none of     \
+                                                   its offers is attested, LOSSES] */              \
+    X(OWN_OFFERS, own_offers, 82, false)        /* as LIST -> [[OWN_OFFER...], more] */            \
+    X(OWN_OFFER, own_offer, 83, false)          /* [participant, H(real key)] -> OWN_OFFER */      \
+    X(OWN_ENTRIES, own_entries, 105, false)     /* [participant, H(real key)..., with documents]   \
+                                                   -> [[OWN_OFFER or nil...], more] */             \
+    X(LOOKUP, lookup, 106, false)               /* [participant, enum fc_lookup_field, sorted      \
+                                                   values, from] -> [H(key)..., next from or 0]    \
+                                                   */                                              \
+    X(OWN_EXPORT, own_export, 89, false)        /* [participant, after or nil] -> [NDJSON, count,  \
+                                                   failed, a problem, last or nil at the end] */   \
+    X(AS_READER, as_reader, 90, false)          /* [participant, verb, arguments] -> as SEARCH,    \
+                                                   LIST, FIND, CONTENT, EXTRAS or VERDICT, with    \
+                                                   the offers that its reading keys open; as       \
+                                                   LABELS, with only those */                      \
+    X(ENCRYPTED_KEYS, encrypted_keys, 92, false) /* [participant, H(real key)...] -> [the H(key)   \
+                                                    that each has as a restricted offer...] */     \
+    X(KEPT_LIST, kept_list, 104, false)         /* [index] -> [a status list that the node         \
+                                                   keeps]; FC_E_MISSING after the last */
+
+#define FC_WRITING_VERBS(X)                                                                        \
     X(SUBMIT_RECORD, submit_record, 16, true)   /* [record] -> [hash, type] */                     \
     X(SUBMIT_DELTA, submit_delta, 17, true)     /* [delta, [CONTENT...]] -> [version, whether it   \
                                                    waits for a later one] */                       \
     X(SUBMIT_PART, submit_part, 107, true)      /* [participant, upload id, part] -> [the feed's   \
                                                    version, bytes received of the part's] */       \
     X(AUTHOR, author, 18, true)                 /* as fc_write_pack -> [version, ops] */           \
-    X(PREPARE, prepare, 19, true)               /* the same -> [head body, ops, [CONTENT...],      \
-                                                   how many ops the node added] */                 \
+    X(PREPARE, prepare, 19, true)               /* the same -> [head body, ops, [CONTENT...], how  \
+                                                   many ops the node added] */                     \
     X(TAKEDOWN_LOCAL, takedown_local, 20, true) /* [participant, H(key), reason, on] -> [] */      \
     X(PIN, pin, 21, true)                       /* [charter hash, whether to pin it when it        \
                                                    arrives] -> [] */                               \
@@ -73,102 +157,11 @@ enum {
                                                    repaired]...], n] */                            \
     X(REPAIR_PART, repair_part, 23, true)       /* [part, participant or zero] -> as VERIFY        \
                                                    (store/maintenance/repair_steps.h) */           \
-    X(SEARCH, search, 24, false)                /* as fc_search_request_pack -> [total, at most,   \
-                                                   entries, as of, [hit...], ...]; see put_result  \
-                                                   in node/control/rpc/search/search.c */          \
-    X(REINDEX, reindex, 25, false)              /* [] -> [entries]; in transactions of its own. A  \
-                                                   running node only begins */                     \
-    X(COPY, copy, 26, false)                    /* [] -> of a running node, the store as           \
-                                                   fc_kv_copy writes it: no array but bytes, in    \
-                                                   as many responses as it takes; the last has     \
-                                                   none */                                         \
-    X(INDEX_RENEWAL, index_renewal, 27, false)  /* [] -> [a second index is being filled, entries  \
-                                                   done, of how many]; of one that searches wait   \
-                                                   for, STATUS says that */                        \
-    X(NEWS, news, 28, false)                    /* [query, epoch, index, version, H(key), position \
-                                                   in the changes of offers] -> [the same four to  \
-                                                   go on from, more, [[participant, H(key)]...],   \
-                                                   position]: what came since that the query       \
-                                                   finds; of another epoch: from now on */         \
-    X(BOOTSTRAP_REPORT, bootstrap_report, 29, false) /* [] -> [JSON or empty, revocation or nil] */\
-    X(HELLO, hello, 31, false)                  /* [] -> []; shows that the releases are equal */  \
-    X(KEY_PROBLEMS, key_problems, 41, false)    /* [] -> [[reason, key name, participant,          \
-                                                   its name, certificate]...] */                   \
-    X(TRANSFER, transfer, 43, false)            /* [] -> [feeds complete, known, entries received, \
-                                                   expected] */                                    \
-    X(CONDITIONS, conditions, 44, false)        /* [] -> [JSON: what needs the operator] */        \
-    X(PORTS, ports, 46, false)                  /* [] -> [its TCP ports, two bytes each] */        \
-    X(BLOCKS, blocks, 60, false)                /* [participant or nil, hosted only, skip] ->      \
-                                                   [[block...], more] */                           \
-    X(COVERED, covered, 61, false)              /* [participant, H(key), its parts instead, after  \
-                                                   or nil] -> [[ENTRY...], more] */                \
-    X(LIFTED, lifted, 100, false)               /* [participant, H(key)] -> [is lifted] */         \
-    X(STRAYS, strays, 65, false)                /* [participant, cursor or nil, max] ->            \
-                                                   [[[ENTRY...], more], cursor] */                 \
-    X(STRAY_COUNT, stray_count, 66, false)      /* [participant] -> [count, or nil while the index \
-                                                   is built] */                                    \
-    X(DECISION, decision, 79, false)            /* [hash] -> [received, exact, key, imposed] */     \
-    X(SCRUB, scrub, 50, false)                  /* [ticket, or 0 to ask for a pass] -> [ticket,    \
-                                                   done]; a running node only begins */            \
-    X(COMPARE, compare, 47, false)              /* [node key] -> [] */                             \
-    X(SURVEY, survey, 48, false)                /* [afresh] -> [[node key, participant, state,     \
-                                                   own, its recovery key, its name]...] */         \
-    X(PIECE, piece, 62, false)                  /* [hash] -> [piece of a section of the rules] */  \
     X(KEEP_PIECE, keep_piece, 63, true)         /* [piece] -> [] */                                \
-    X(VERDICT, verdict, 70, false)              /* [participant, H(key)] -> [JSON] */              \
-    X(VIOLATIONS, violations, 71, false)        /* [participant or nil, source, rows] -> [JSON] */ \
-    X(ISSUERS, issuers, 72, false)              /* [] -> [state, the issuers that count, written   \
-                                                   as a section] */                                \
-    X(MIRRORS, mirrors, 97, false)              /* [] -> [the mirrors that count, as a section] */ \
-    X(ROW_HOLDERS, row_holders, 98, false)      /* [[[name, website, number...]...]] -> [the       \
-                                                   member that each is, or zero...] */             \
-    X(LINKED_DIGEST, linked_digest, 99, false)  /* [participant, H(key)] -> [digest or zero] */    \
-    X(PENDING_OFFERS, pending_offers, 73, false) /* [] -> [about how many wait for a batch] */     \
-    X(EXTRAS, extras, 74, false)                /* [participant, H(key)] -> [supplement,           \
-                                                   attestations, provenance, is assembled] */      \
-    X(LABELS, labels, 75, false)                /* [participant, source, position] -> [[[key or    \
-                                                   "", attestations]...], more, source, position] */ \
-    X(LABEL_ALERTS, label_alerts, 76, false)    /* [participants (none: the local ones),           \
-                                                   position] -> [ALERTS, those left, position] */  \
-    X(GOVERNANCE, governance, 78, false)        /* [] -> [JSON: what is settled, and warnings] */  \
-    X(LABEL_LOSSES, label_losses, 77, false)    /* [participant, [CHANGE...]] -> [0 if none of     \
-                                                   its offers is attested, LOSSES] */              \
-    X(OWN_OFFERS, own_offers, 82, false)        /* as LIST -> [[OWN_OFFER...], more] */            \
-    X(OWN_OFFER, own_offer, 83, false)          /* [participant, H(real key)] -> OWN_OFFER */      \
-    X(OWN_ENTRIES, own_entries, 105, false)     /* [participant, H(real key)..., with documents] -> \
-                                                   [[OWN_OFFER or nil...], more] */                \
-    X(LOOKUP, lookup, 106, false)               /* [participant, enum fc_lookup_field, sorted values,    \
-                                                   from] -> [H(key)..., next from or 0] */         \
-    X(GROUPS, groups, 84, false)                /* [participant] -> [[name...]] */                 \
-    X(GROUP, group, 85, false)                  /* [participant, name] -> [keys, [MEMBER...]]      */\
-    X(STALE_GROUPS, stale_groups, 86, false)    /* [] -> [[participant, why, stale]...] */         \
-    X(KEY_GAPS, key_gaps, 88, false)            /* [] -> [[gap, id, name]...] */                   \
-    X(OWN_EXPORT, own_export, 89, false)        /* [participant, after or nil] -> [NDJSON, count,  \
-                                                   failed, a problem, last or nil at the end] */   \
-    X(AS_READER, as_reader, 90, false)          /* [participant, verb, arguments] -> as SEARCH,    \
-                                                   LIST, FIND, CONTENT, EXTRAS or VERDICT, with    \
-                                                   the offers that its reading keys open; as       \
-                                                   LABELS, with only those */                      \
-    X(VIEWS, views, 91, false)                  /* [] -> [[[key name, participant, its name,       \
-                                                   entries, damaged, waiting, backlog, ready,      \
-                                                   failure]...], 0] */                             \
-    X(ENCRYPTED_KEYS, encrypted_keys, 92, false) /* [participant, H(real key)...] -> [the H(key)   \
-                                                   that each has as a restricted offer...] */      \
-    X(SIGNING, signing, 95, false)              /* [whether to open the gate] -> the report of     \
-                                                   node/control/rpc/signing.h */                   \
-    X(DISSENTERS, dissenters, 101, false)       /* [] -> [[operator, node key, name, its           \
-                                                   time]...] of the clocks that differ */          \
-    X(OFFERED, offered, 102, false)             /* [participant] -> [a peer has another branch of  \
-                                                   its feed, a peer has a future version] */       \
     X(PREPARE_SKIP, prepare_skip, 103, true)    /* [participant, its held head's hash, version in  \
-                                                   its counter] -> [head body, ops] */             \
-    X(KEPT_LIST, kept_list, 104, false)         /* [index] -> [a status list that the node keeps]; \
-                                                   FC_E_MISSING after the last */                  \
-    X(BRANCH, branch, 96, false)                /* [node key, participant, afresh] -> [state,      \
-                                                   count, [[kind, key]...]]                        \
-                                                   (net/core/branch_check.h) */                    \
-    X(RULESET, ruleset, 64, false)              /* [] -> [hash of the rule set, or zero] */        \
-    X(HUBS, hubs, 30, false)                    /* [] -> [[name, key, state, revoked]...] */
+                                                   its counter] -> [head body, ops] */
+
+#define FC_VERB_TABLE(X) FC_JSON_VERBS(X) FC_RECORD_VERBS(X) FC_WRITING_VERBS(X)
 /* clang-format on */
 
 enum { FC_ROW_HOLDERS_MAX = 200 }; /* rows in one request */
@@ -205,6 +198,7 @@ struct fc_service {
     const struct fc_snapshot *snapshot;
     const char *const *announced; /* this node's endpoints as others dial them */
     uint32_t announced_count;
+    const char *http_url; /* where it answers HTTP; or NULL */
     uint64_t started_ms;        /* 0: does not run */
     struct fc_clock_standing clock; /* as of late */
     struct fc_gate gate;        /* ask it through node/control/rpc/signing.h */
@@ -224,11 +218,12 @@ struct fc_service {
     void (*progress)(void *ctx, uint64_t done, uint64_t total); /* of a verify; or NULL */
     void *progress_ctx;
     /* Describes the bootstrap peers and seeds; NULL unless the event loop answers. */
-    void (*bootstrap_report)(const void *ctx, struct fc_json *json);
+    void (*bootstrap_report)(const void *ctx, struct fc_json *json, const char *key);
     const void *bootstrap_ctx;
     /* Starts or polls a background pass; FC_E_AGAIN until it is done. NULL unless the node runs. */
     enum fc_err (*scrub)(void *ctx, uint64_t *ticket);
     void *scrub_ctx;
+    struct fc_snapshots *snapshots; /* where other threads find its status; NULL: it is stopped */
     struct fc_private_views *private_views; /* node/state/restricted/private_views.h; or NULL */
     struct fc_board *board;                 /* node/state/conditions/board.h; NULL: the node is stopped */
 };

@@ -12,8 +12,6 @@
 #include "node/state/home/submissions.h"
 #include "store/util/date.h"
 
-enum { REPORT_FIELDS = 10 };
-
 struct fc_gate_verdict fc_signing_check(const struct fc_service *service, enum fc_gate_work work)
 {
     return fc_gate_check(&service->gate, work, fc_clock_mono_us(), fc_clock_wall_ms());
@@ -186,7 +184,34 @@ enum fc_err fc_signing_admit(const struct fc_service *service, enum fc_gate_work
     return FC_E_AGAIN;
 }
 
-/* -- the requests ------------------------------------------------------------------------------ */
+/* -- the request ------------------------------------------------------------------------------- */
+
+static const char *const reachability_names[] = {[FC_REACHABLE_UNKNOWN] = "unknown",
+                                                 [FC_REACHABLE_YES] = "yes",
+                                                 [FC_REACHABLE_NO] = "no",
+                                                 [FC_REACHABLE_NO_ADDRESS] = "no address"};
+
+/* Lists the operators whose clocks differ from this one. */
+static void put_dissenters(struct fc_json *json, const struct fc_ledger *ledger,
+                           const struct fc_clock_votes *votes)
+{
+    fc_json_array(json, "differing");
+    for (uint32_t i = 0; i < votes->disagreeing && i < FC_CLOCK_DISSENTERS_MAX; i++) {
+        const struct fc_clock_vote *vote = &votes->dissenters[i];
+        const int64_t time_ms = vote->offset_ms + (int64_t)(fc_clock_mono_us() / 1000);
+        struct fc_participant member;
+        struct fc_span name = fc_span_str("");
+        if (fc_ledger_participant(ledger, &vote->operator_id, &member) == FC_OK)
+            name = member.certificate->certificate.name;
+        fc_json_object(json, nullptr);
+        fc_json_hash(json, "participant", &vote->operator_id);
+        fc_json_span(json, "name", name);
+        fc_json_key(json, "node_key", &vote->node_key);
+        fc_json_time(json, "time", time_ms > 0 ? (uint64_t)time_ms : 0);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+}
 
 enum fc_err fc_service_signing(struct fc_call *call)
 {
@@ -204,65 +229,17 @@ enum fc_err fc_service_signing(struct fc_call *call)
     }
     const struct fc_gate_verdict verdict = fc_signing_check(service, FC_GATE_LOCAL);
     const struct fc_clock_votes *votes = &service->gate.evidence.votes;
-    fc_pack_array(&call->body, REPORT_FIELDS);
-    fc_pack_uint(&call->body, verdict.state);
-    fc_pack_uint(&call->body, verdict.is_allowed);
-    fc_pack_uint(&call->body, fc_signing_awaits_peer(service));
-    fc_pack_uint(&call->body, is_in_sync(service));
-    fc_pack_uint(&call->body, votes->agreeing);
-    fc_pack_uint(&call->body, votes->disagreeing);
-    fc_pack_uint(&call->body, service->reachable);
-    fc_pack_uint(&call->body, fc_signing_others_time_ms(service, fc_clock_wall_ms()));
-    fc_pack_str(&call->body, fc_span_str(fc_signing_reason(service, text)));
-    fc_pack_str(&call->body, fc_span_str(fc_signing_warning(service, text)));
+    struct fc_json *json = fc_call_json(call);
+    fc_json_text(json, "signing", fc_signing_state_name(verdict.state));
+    fc_json_text(json, "reason", fc_signing_reason(service, text));
+    fc_json_text(json, "warning", fc_signing_warning(service, text));
+    fc_json_text(json, "reachable", reachability_names[service->reachable]);
+    fc_json_bool(json, "allows_local", verdict.is_allowed);
+    fc_json_bool(json, "awaits_peer", fc_signing_awaits_peer(service));
+    fc_json_bool(json, "in_sync", is_in_sync(service));
+    fc_json_uint(json, "others_time_ms", fc_signing_others_time_ms(service, fc_clock_wall_ms()));
+    fc_json_uint(json, "agreeing", votes->agreeing);
+    fc_json_uint(json, "disagreeing", votes->disagreeing);
+    put_dissenters(json, fc_replica_ledger(call->replica), votes);
     return FC_OK;
-}
-
-enum fc_err fc_service_dissenters(struct fc_call *call)
-{
-    const struct fc_clock_votes *votes = &call->service->gate.evidence.votes;
-    const struct fc_ledger *ledger = fc_replica_ledger(call->replica);
-    const enum fc_err err = fc_call_ready(call);
-    if (err != FC_OK)
-        return err;
-    uint32_t count = votes->disagreeing;
-    if (count > FC_CLOCK_DISSENTERS_MAX)
-        count = FC_CLOCK_DISSENTERS_MAX;
-    fc_pack_array(&call->body, count);
-    for (const struct fc_clock_vote *vote = votes->dissenters; vote < votes->dissenters + count;
-         vote++) {
-        const int64_t time_ms = vote->offset_ms + (int64_t)(fc_clock_mono_us() / 1000);
-        struct fc_participant member;
-        struct fc_span name = fc_span_str("");
-        if (fc_ledger_participant(ledger, &vote->operator_id, &member) == FC_OK)
-            name = member.certificate->certificate.name;
-        fc_pack_array(&call->body, 4);
-        fc_pack_bin(&call->body, fc_span(vote->operator_id.b, sizeof vote->operator_id.b));
-        fc_pack_bin(&call->body, fc_span(vote->node_key.b, sizeof vote->node_key.b));
-        fc_pack_str(&call->body, name);
-        fc_pack_uint(&call->body, time_ms > 0 ? (uint64_t)time_ms : 0);
-    }
-    return FC_OK;
-}
-
-static void get_text(struct fc_unpack *in, char out[FC_SIGNING_TEXT_BYTES])
-{
-    const struct fc_span text = fc_unpack_str(in, FC_SIGNING_TEXT_BYTES - 1);
-    (void)snprintf(out, FC_SIGNING_TEXT_BYTES, "%.*s", (int)text.len,
-                   text.len > 0 ? (const char *)text.data : "");
-}
-
-void fc_signing_report_get(struct fc_unpack *in, struct fc_signing_report *out)
-{
-    fc_unpack_array(in, REPORT_FIELDS, REPORT_FIELDS);
-    out->state = (enum fc_gate_state)fc_unpack_uint(in, FC_GATE_CLONED);
-    out->allows_local = fc_unpack_uint(in, 1) == 1;
-    out->awaits_peer = fc_unpack_uint(in, 1) == 1;
-    out->is_in_sync = fc_unpack_uint(in, 1) == 1;
-    out->agreeing = (uint32_t)fc_unpack_uint(in, UINT32_MAX);
-    out->disagreeing = (uint32_t)fc_unpack_uint(in, UINT32_MAX);
-    out->reachable = (enum fc_reachable)fc_unpack_uint(in, FC_REACHABLE_NO_ADDRESS);
-    out->others_time_ms = fc_unpack_uint(in, UINT64_MAX);
-    get_text(in, out->reason);
-    get_text(in, out->warning);
 }

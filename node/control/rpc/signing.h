@@ -3,7 +3,6 @@
 #define FC_NODE_CONTROL_RPC_SIGNING_H
 
 #include "node/control/rpc/service.h"
-#include "store/util/pack.h"
 
 enum { FC_SIGNING_TEXT_BYTES = 320 };
 
@@ -38,21 +37,6 @@ enum fc_err fc_signing_admit(const struct fc_service *service, enum fc_gate_work
 /* What to tell somebody whose change was signed while the gate is closed, in ASCII. The text is
  * empty if there is no reason to worry. Returns `out`. */
 const char *fc_signing_warning(const struct fc_service *service, char out[FC_SIGNING_TEXT_BYTES]);
-
-/* The response to FC_VERB_SIGNING. */
-struct fc_signing_report {
-    enum fc_gate_state state;
-    bool allows_local;              /* FC_GATE_LOCAL */
-    bool awaits_peer;               /* see fc_signing_awaits_peer */
-    bool is_in_sync;                /* with a peer, just now; or there is nobody to ask */
-    uint32_t agreeing, disagreeing; /* operators, about the clock */
-    enum fc_reachable reachable;
-    uint64_t others_time_ms; /* see fc_signing_others_time_ms */
-    char reason[FC_SIGNING_TEXT_BYTES], warning[FC_SIGNING_TEXT_BYTES];
-};
-
-/* Errors are recorded in `in`. */
-void fc_signing_report_get(struct fc_unpack *in, struct fc_signing_report *out);
 
 /* The state's name in JSON, such as "unconfirmed". */
 const char *fc_signing_state_name(enum fc_gate_state state);

@@ -16,9 +16,8 @@ enum fc_err fc_service_offered(struct fc_call *call)
     enum fc_err offered = FC_OK;
     if (call->service->core)
         offered = fc_offered_heads_check(call->service->core, &participant);
-    fc_pack_array(&call->body, 2);
-    fc_pack_uint(&call->body, offered == FC_E_CONTESTED);
-    fc_pack_uint(&call->body, offered == FC_E_FUTURE);
+    fc_json_bool(fc_call_json(call), "other_branch", offered == FC_E_CONTESTED);
+    fc_json_bool(fc_call_json(call), "future_version", offered == FC_E_FUTURE);
     return FC_OK;
 }
 

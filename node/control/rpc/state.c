@@ -2,7 +2,9 @@
 
 #include "net/core/bootstrap_contacts.h"
 #include "node/control/rpc/call.h"
+#include "node/state/config/bootfile.h"
 #include "store/core/replica/bulk_reads.h"
+#include "store/util/append.h"
 
 enum fc_err fc_service_digest(struct fc_call *call)
 {
@@ -11,11 +13,11 @@ enum fc_err fc_service_digest(struct fc_call *call)
     if (err == FC_OK)
         err = fc_replica_digest(call->replica, &digest);
     if (err == FC_OK) {
-        fc_pack_array(&call->body, 4);
-        fc_message_put_hash(&call->body, &digest.hash);
-        fc_pack_uint(&call->body, digest.feeds);
-        fc_pack_uint(&call->body, digest.entries);
-        fc_pack_uint(&call->body, digest.bytes);
+        struct fc_json *json = fc_call_json(call);
+        fc_json_hash(json, "digest", &digest.hash);
+        fc_json_uint(json, "feeds", digest.feeds);
+        fc_json_uint(json, "entries", digest.entries);
+        fc_json_uint(json, "bytes", digest.bytes);
     }
     return err;
 }
@@ -102,20 +104,6 @@ enum fc_err fc_service_records(struct fc_call *call)
     return fc_page_end(&page, err);
 }
 
-enum fc_err fc_service_record(struct fc_call *call)
-{
-    struct fc_hash hash = fc_message_get_hash(&call->in);
-    enum fc_err err = fc_call_ready(call);
-    if (err != FC_OK)
-        return err;
-    const struct fc_held *held = fc_ledger_find(fc_replica_ledger(call->replica), &hash);
-    if (!held)
-        return FC_E_MISSING;
-    fc_pack_array(&call->body, 1);
-    fc_pack_bin(&call->body, held->record.bytes);
-    return FC_OK;
-}
-
 /* Returns NULL if the charter has no successor, or has rival ones. */
 static const struct fc_held *only_successor(const struct fc_ledger *ledger,
                                             const struct fc_held *charter)
@@ -169,18 +157,17 @@ enum fc_err fc_service_charter(struct fc_call *call)
     return FC_OK;
 }
 
-static void put_node(struct fc_buf *out, const struct fc_key *key, const struct fc_span *endpoints,
-                     uint32_t count)
+static enum fc_err add_node(struct fc_bootfile *file, const struct fc_key *key,
+                            const struct fc_span *endpoints, uint32_t count)
 {
-    fc_pack_array(out, 2);
-    fc_pack_bin(out, fc_span(key->b, sizeof key->b));
-    fc_pack_array(out, count);
-    for (uint32_t i = 0; i < count; i++)
-        fc_pack_str(out, endpoints[i]);
+    enum fc_err err = FC_OK;
+    for (uint32_t i = 0; i < count && err == FC_OK; i++)
+        err = fc_bootfile_add(file, key, endpoints[i]);
+    return err;
 }
 
 /* This node first, then others that newcomers may well reach, a handful. */
-static enum fc_err put_nodes(const struct fc_service *service, struct fc_buf *out)
+static enum fc_err add_nodes(const struct fc_service *service, struct fc_bootfile *file)
 {
     enum { NODES_MAX = 8 };
     const struct fc_ledger *ledger = fc_replica_ledger(service->replica);
@@ -194,30 +181,25 @@ static enum fc_err put_nodes(const struct fc_service *service, struct fc_buf *ou
             own[own_count] = self.endpoints[own_count];
     enum fc_err err = fc_contacts(service->core, ledger, &service->node_key, others,
                                   NODES_MAX - (own_count > 0), &count);
-    if (err != FC_OK)
-        return err;
-    fc_pack_array(out, count + (own_count > 0));
-    if (own_count > 0)
-        put_node(out, &service->node_key, own, own_count);
-    for (uint32_t i = 0; i < count; i++)
-        put_node(out, &others[i].key, others[i].endpoints, others[i].endpoint_count);
-    return FC_OK;
+    if (err == FC_OK)
+        err = add_node(file, &service->node_key, own, own_count);
+    for (uint32_t i = 0; i < count && err == FC_OK; i++)
+        err = add_node(file, &others[i].key, others[i].endpoints, others[i].endpoint_count);
+    return err;
 }
 
 enum fc_err fc_service_bootstrap(struct fc_call *call)
 {
     const struct fc_held *charter = fc_ledger_charter_version(fc_replica_ledger(call->replica), 1);
-    struct fc_hash federation = fc_replica_federation(call->replica);
+    struct fc_bootfile file = {.federation = fc_replica_federation(call->replica)};
     enum fc_err err = fc_call_ready(call);
-    if (err != FC_OK)
-        return err;
-    fc_pack_array(&call->body, 3);
-    fc_message_put_hash(&call->body, &federation);
-    err = put_nodes(call->service, &call->body);
-    if (err != FC_OK)
-        return err;
-    fc_pack_array(&call->body, charter ? 1 : 0);
+    if (err == FC_OK)
+        err = add_nodes(call->service, &file);
     if (charter)
-        fc_pack_bin(&call->body, charter->record.bytes);
-    return FC_OK;
+        fc_buf_put(&file.charter, charter->record.bytes);
+    if (err == FC_OK)
+        err = fc_buf_check(&file.charter);
+    fc_bootfile_json(fc_call_json(call), &file);
+    fc_bootfile_finish(&file);
+    return err;
 }

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/control/rpc/call.h"
+#include "node/os/clock.h"
 #include "store/util/list.h"
 
 struct fc_snapshots {
@@ -29,7 +31,7 @@ static enum fc_err capture_core(const struct fc_core *core, struct fc_snapshot *
     snapshot->peer_count = peers;
     for (size_t i = 0; i < peers; i++)
         fc_core_peer_at(core, i, &snapshot->peers[i]);
-    for (size_t i = 0; i < witnesses && i < FC_MESSAGE_WITNESSES_MAX; i++)
+    for (size_t i = 0; i < witnesses && i < FC_STATUS_WITNESSES_MAX; i++)
         fc_core_witness_at(core, i, &snapshot->witnesses[snapshot->witness_count++]);
     return FC_OK;
 }
@@ -145,4 +147,11 @@ enum fc_err fc_snapshots_copy_latest(struct fc_snapshots *snapshots, uint64_t no
     pthread_mutex_unlock(&snapshots->mutex);
     service->snapshot = snapshot;
     return err;
+}
+
+enum fc_err fc_service_snapshot(struct fc_call *call)
+{
+    if (call->service->snapshots)
+        fc_snapshots_leave(call->service->snapshots, call->service, fc_clock_mono_us());
+    return fc_call_ready(call);
 }

@@ -5,12 +5,13 @@
 
 #include "net/transport/transport.h"
 #include "node/control/rpc/message.h"
+#include "node/control/rpc/node_status.h"
 #include "node/control/rpc/service.h"
 
 struct fc_snapshot {
     struct fc_core_status core;
     /* Nodes whose checkpoints match no state of this node. */
-    struct fc_core_witness witnesses[FC_MESSAGE_WITNESSES_MAX];
+    struct fc_core_witness witnesses[FC_STATUS_WITNESSES_MAX];
     uint32_t witness_count;
     struct fc_peer_info *peers;
     size_t peer_count, peer_cap;
@@ -42,7 +43,7 @@ const struct fc_snapshot *fc_snapshots_last(const struct fc_snapshots *snapshots
 struct fc_gate fc_snapshots_gate(struct fc_snapshots *snapshots);
 
 /* Copies the latest snapshot to `snapshot`, which the caller must finish. Any thread may call this.
- * It also fills in `service`, which can answer STATUS and PEERS once the caller has set
+ * It also fills in `service`, from which the status can be read once the caller has set
  * `service->replica` to a reader's replica.
  *
  * Returns FC_E_AGAIN if there is no snapshot or it is older than `age_us_max`, or FC_E_NOMEM. */

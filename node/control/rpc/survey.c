@@ -5,7 +5,6 @@
 #include "net/core/survey.h"
 #include "net/core/branch_check.h"
 #include "node/control/rpc/call.h"
-#include "store/util/append.h"
 
 enum fc_err fc_service_survey(struct fc_call *call)
 {
@@ -18,7 +17,8 @@ enum fc_err fc_service_survey(struct fc_call *call)
         return FC_E_CLOSED;
 
     uint32_t count = fc_core_survey(call->service->core, restart, nodes);
-    fc_pack_array(&call->body, count);
+    struct fc_json *json = fc_call_json(call);
+    fc_json_array(json, "nodes");
     for (uint32_t i = 0; i < count; i++) {
         static const struct fc_certificate no_certificate;
         struct fc_participant owner;
@@ -26,14 +26,14 @@ enum fc_err fc_service_survey(struct fc_call *call)
             fc_ledger_participant(fc_replica_ledger(call->replica), &nodes[i].participant, &owner);
         const struct fc_certificate *certificate =
             err == FC_OK ? &owner.certificate->certificate : &no_certificate;
-        fc_pack_array(&call->body, 6);
-        fc_pack_bin(&call->body, fc_span(nodes[i].key.b, sizeof nodes[i].key.b));
-        fc_message_put_hash(&call->body, &nodes[i].participant);
-        fc_pack_uint(&call->body, nodes[i].state);
-        /* whether this node's operator runs that node too */
-        fc_pack_uint(&call->body, nodes[i].same_operator);
-        fc_pack_bin(&call->body, fc_span(certificate->recovery_key.b, sizeof(struct fc_key)));
-        fc_pack_str(&call->body, certificate->name);
+        fc_json_object(json, nullptr);
+        fc_json_key(json, "key", &nodes[i].key);
+        fc_json_hash(json, "participant", &nodes[i].participant);
+        fc_json_span(json, "name", certificate->name);
+        fc_json_key(json, "recovery_key", &certificate->recovery_key);
+        fc_json_uint(json, "state", nodes[i].state);
+        fc_json_bool(json, "same_operator", nodes[i].same_operator);
+        fc_json_end(json);
     }
     return FC_OK;
 }
@@ -47,7 +47,6 @@ enum fc_err fc_service_compare(struct fc_call *call)
         return err;
     if (!call->service->core || !fc_core_audit_now(call->service->core, &peer))
         return FC_E_MISSING;
-    fc_pack_array(&call->body, 0);
     return FC_OK;
 }
 
@@ -68,10 +67,18 @@ enum fc_err fc_service_branch(struct fc_call *call)
         return err;
 
     const struct fc_branch_result *result = fc_core_branch_result(core, &peer, &participant);
-    fc_pack_array(&call->body, 3);
-    fc_pack_uint(&call->body, result->state);
-    fc_pack_uint(&call->body, result->count);
-    fc_pack_array(&call->body, result->listed);
-    fc_buf_put(&call->body, fc_buf_span(&result->items));
-    return FC_OK;
+    struct fc_json *json = fc_call_json(call);
+    struct fc_unpack items;
+    fc_unpack_init(&items, fc_buf_span(&result->items));
+    fc_json_uint(json, "state", result->state);
+    fc_json_uint(json, "count", result->count);
+    fc_json_array(json, "differences");
+    for (uint32_t i = 0; i < result->listed; i++) {
+        fc_unpack_array(&items, 2, 2);
+        fc_json_object(json, nullptr);
+        fc_json_uint(json, "kind", fc_unpack_uint(&items, FC_DIFFERENCE_ONLY_HERE));
+        fc_json_span(json, "key", fc_unpack_bin(&items, FC_KEY_BYTES_MAX));
+        fc_json_end(json);
+    }
+    return items.err;
 }

@@ -29,14 +29,10 @@ enum fc_err fc_service_judge_pending(const struct fc_service *service)
     return fc_verdict_catch_up(service->replica);
 }
 
-/* Makes the JSON `text` the response, frees it, and returns `err`. */
-static enum fc_err put_json(struct fc_call *call, enum fc_err err, struct fc_buf *text)
+static enum fc_err explain_wait(struct fc_call *call, enum fc_err err)
 {
     if (err == FC_E_AGAIN)
         fc_call_say(call, "the node is loading the federation's rules: try again in a moment");
-    fc_pack_array(&call->body, 1);
-    fc_pack_bin(&call->body, fc_buf_span(text));
-    fc_buf_finish(text);
     return err;
 }
 
@@ -44,13 +40,12 @@ static enum fc_err put_json(struct fc_call *call, enum fc_err err, struct fc_buf
  * `false` for `wait`, so they fail with FC_E_AGAIN while the rules are being loaded. */
 enum fc_err fc_service_verdict(struct fc_call *call)
 {
-    struct fc_buf text = {};
     struct fc_hash participant = fc_message_get_hash(&call->in);
     struct fc_hash key_hash = fc_message_get_hash(&call->in);
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK)
-        err = fc_verdict_explain(call->replica, &participant, &key_hash, false, &text);
-    return put_json(call, err, &text);
+        err = fc_verdict_explain(call->replica, &participant, &key_hash, false, &call->body);
+    return explain_wait(call, err);
 }
 
 static enum fc_err report_source(struct fc_call *call, struct fc_span name, uint32_t rows,
@@ -75,7 +70,6 @@ static enum fc_err report_source(struct fc_call *call, struct fc_span name, uint
 enum fc_err fc_service_violations(struct fc_call *call)
 {
     struct fc_verdict_scope scope = {};
-    struct fc_buf text = {};
     bool of_participant = fc_message_get_hash_or_nil(&call->in, &scope.participant);
     struct fc_span source = fc_unpack_str(&call->in, FC_SOURCE_URL_BYTES_MAX);
     scope.rows = (uint32_t)fc_unpack_uint(&call->in, FC_VERDICT_REPORT_ROWS_MAX);
@@ -83,10 +77,10 @@ enum fc_err fc_service_violations(struct fc_call *call)
     if (err == FC_OK)
         err = fc_service_judge_pending(call->service);
     if (err == FC_OK && of_participant)
-        err = fc_verdict_report(call->replica, &scope, false, &text);
+        err = fc_verdict_report(call->replica, &scope, false, &call->body);
     else if (err == FC_OK && source.len > 0)
-        err = report_source(call, source, scope.rows, &text);
+        err = report_source(call, source, scope.rows, &call->body);
     else if (err == FC_OK)
         err = FC_E_ARG;
-    return put_json(call, err, &text);
+    return explain_wait(call, err);
 }

@@ -71,6 +71,8 @@ void fc_daemon_answer(void *ctx, struct fc_span request, struct fc_buf *response
         return;
     }
 
+    d->service.http_url = d->front.http ? fc_http_url(d->front.http) : nullptr;
+
     /* A repair blocks everything else while it runs, because it may change any row. */
     bool is_repair = parsed && (verb == FC_VERB_VERIFY || verb == FC_VERB_REPAIR_PART);
     if (is_repair)

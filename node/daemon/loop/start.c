@@ -282,6 +282,7 @@ static enum fc_err open_clients(struct fc_daemon *d)
     }
     if (err == FC_OK)
         err = fc_snapshots_create(&d->snapshots);
+    d->service.snapshots = d->snapshots;
     if (err == FC_OK)
         err = fc_background_job_create(&d->service, d->readers, &d->aside);
     if (err == FC_OK)

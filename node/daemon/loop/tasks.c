@@ -7,7 +7,7 @@
  * In struct fc_daemon, `aside` is the running backups and verifications, `troubles` the alerts,
  * `judging` the validation against the rules, `telling` the changelog writer, and `front` the HTTP
  * server. */
-#include "node/control/render/show.h"
+#include "node/control/reports/status.h"
 #include "node/control/rpc/signing.h"
 #include "node/daemon/loop/inside.h"
 #include "node/os/clock.h"
@@ -112,12 +112,12 @@ static enum fc_err notify_systemd(struct fc_daemon *d, uint64_t now_us)
     if (now_us >= d->notify_us) {
         d->notify_us = now_us + STATUS_INTERVAL_US;
         fc_core_get_status(d->core, &status);
-        struct fc_message_status all = {.core = status, .health = fc_health_of(&d->service)};
+        struct fc_node_status all = {.core = status, .health = fc_health_of(&d->service)};
         if (d->service.store_fault != FC_OK) {
             fc_notify("STATUS=cannot write to the store: %s", fc_err_text(d->service.store_fault));
         } else if (all.health.membership != FC_MEMBERSHIP_MEMBER) {
             fc_notify("STATUS=not a member of the federation: see fedcat status");
-        } else if (fc_show_refused(&all)) {
+        } else if (fc_node_is_refused(&all)) {
             fc_notify("STATUS=refused by peers: see fedcat status");
         } else if (status.feeds_waiting > 0) {
             fc_notify("STATUS=behind: no room for %u feeds", status.feeds_waiting);
@@ -147,11 +147,11 @@ static enum fc_err update_http_status(struct fc_daemon *d, uint64_t now_us)
 {
     if (d->front.http) {
         publish_snapshot(d, now_us);
-        struct fc_message_status status = {.running = true,
-                                           .health = fc_health_of(&d->service),
-                                           .core = fc_snapshots_last(d->snapshots)->core};
+        struct fc_node_status status = {.running = true,
+                                        .health = fc_health_of(&d->service),
+                                        .core = fc_snapshots_last(d->snapshots)->core};
         fc_http_committed(d->front.http, fc_replica_arrival_mark(d->replica),
-                          fc_show_sync_in_full(&status));
+                          fc_node_sync_in_full(&status));
     }
     return FC_OK;
 }

@@ -127,11 +127,11 @@ static void seeds_json(const struct fc_bootstrapper *boot, struct fc_json *json)
     fc_json_end(json);
 }
 
-void fc_bootstrap_report_json(const void *ctx, struct fc_json *json)
+void fc_bootstrap_report_json(const void *ctx, struct fc_json *json, const char *key)
 {
     const struct fc_bootstrapper *boot = ctx;
     const struct problem *problem = diagnose(boot, fc_clock_mono_us());
-    fc_json_object(json, nullptr);
+    fc_json_object(json, key);
     fc_json_text(json, "problem", problem ? problem->name : nullptr);
     fc_json_text(json, "message", problem ? problem->text : nullptr);
     fc_json_text(json, "remedy", problem ? problem->remedy : nullptr);

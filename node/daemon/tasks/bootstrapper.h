@@ -52,7 +52,7 @@ const struct fc_bootfile *fc_bootstrapper_source(const struct fc_bootstrapper *b
 void fc_bootstrapper_finish(struct fc_bootstrapper *boot);
 
 /* Writes the object that monitoring.md describes. `ctx` is a struct fc_bootstrapper. */
-void fc_bootstrap_report_json(const void *ctx, struct fc_json *json);
+void fc_bootstrap_report_json(const void *ctx, struct fc_json *json, const char *key);
 
 /* Logs a new problem, and changes to it at most once a minute. */
 void fc_bootstrap_report_log(struct fc_bootstrapper *boot, uint64_t now_us);

@@ -2,7 +2,7 @@
 
 #include <limits.h>
 
-#include "node/control/cli/rules_client.h"
+#include "node/control/cli/rules/rules_client.h"
 #include "node/control/render/record_text.h"
 #include "node/formats/sheet/sheet.h"
 #include "node/governance/summary/company_numbers.h"

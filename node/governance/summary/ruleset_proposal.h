@@ -2,7 +2,7 @@
 #ifndef FC_NODE_GOVERNANCE_SUMMARY_RULESET_PROPOSAL_H
 #define FC_NODE_GOVERNANCE_SUMMARY_RULESET_PROPOSAL_H
 
-#include "node/control/cli/rules_client.h"
+#include "node/control/cli/rules/rules_client.h"
 
 /* A new rule set is proposed in a special takedown record (store/core/record/rule.h). Returns
  * whether `takedown` is such a proposal. If so, its `commitment` is the rule set's hash. */

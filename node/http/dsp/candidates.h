@@ -4,7 +4,7 @@
 #define FC_NODE_HTTP_DSP_CANDIDATES_H
 
 #include "node/http/dsp/token.h"
-#include "node/http/server/readable.h"
+#include "node/state/restricted/readable.h"
 #include "store/search/run/query.h"
 
 /* With more of them, some are met often enough by looking at one entry after the other. */

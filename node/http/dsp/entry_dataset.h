@@ -4,7 +4,7 @@
 #define FC_NODE_HTTP_DSP_ENTRY_DATASET_H
 
 #include "node/http/dsp/query.h"
-#include "node/http/server/readable.h"
+#include "node/state/restricted/readable.h"
 #include "store/core/replica/replica.h"
 
 /* The options for converting an entry to a dataset. Everything that they point to is borrowed. */

@@ -6,7 +6,7 @@
 #define FC_NODE_HTTP_DSP_NEGOTIATION_DETAILS_H
 
 #include "node/http/interop/interop.h"
-#include "node/http/server/readable.h"
+#include "node/state/restricted/readable.h"
 
 /* Appends a JSON object with "connector" (the URL), "participant_id" (null if unknown), "asset_id"
  * and "offer_ids". Appends nothing if the entry is not a protocol dataset, states no policy of its

@@ -10,7 +10,7 @@
 #define FC_NODE_HTTP_DSP_SHARED_POLICY_IDS_H
 
 #include "node/http/interop/name_index.h"
-#include "node/http/server/readable.h"
+#include "node/state/restricted/readable.h"
 
 /* The state of the detection during one request. The caller sets the first group of members, which
  * are borrowed, and zeroes the rest. */

@@ -9,8 +9,11 @@
  * document. */
 #include <string.h>
 
+#include "node/control/i18n/locale.h"
+#include "node/control/i18n/title.h"
 #include "node/control/render/citation.h"
 #include "node/control/render/dataset_files.h"
+#include "node/control/rows/sources.h"
 #include "node/control/rpc/entry_warnings.h"
 #include "node/control/rpc/signature.h"
 #include "node/http/dsp/negotiation_details.h"
@@ -21,9 +24,7 @@
 #include "node/http/html/page_layout.h"
 #include "node/http/html/pages.h"
 #include "node/http/html/schema_org.h"
-#include "node/http/html/title.h"
-#include "node/http/i18n/locale.h"
-#include "node/http/rows/sources.h"
+#include "node/http/server/request_options.h"
 #include "node/http/server/views.h"
 #include "store/core/record/restricted.h"
 #include "store/derived/offers/lookup.h"

@@ -1,10 +1,10 @@
 /* Federation page: its governors, id, number of participants, and nodes. */
 #include <stdio.h>
 
+#include "node/control/i18n/control_sentence.h"
+#include "node/control/i18n/locale.h"
 #include "node/http/html/page_layout.h"
 #include "node/http/html/pages.h"
-#include "node/http/i18n/control_sentence.h"
-#include "node/http/i18n/locale.h"
 
 static void put_governors(struct fc_html_page *page, const struct fc_charter *charter)
 {

@@ -2,8 +2,8 @@
 #ifndef FC_NODE_HTTP_HTML_INTERNAL_H
 #define FC_NODE_HTTP_HTML_INTERNAL_H
 
+#include "node/control/search/filters.h"
 #include "node/http/html/page_layout.h"
-#include "node/http/v1/search_filters.h"
 #include "node/state/sources/source.h"
 #include "store/search/read/query_result.h"
 #include "store/search/run/query.h"

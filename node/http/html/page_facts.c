@@ -6,11 +6,11 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "node/control/i18n/locale.h"
+#include "node/control/i18n/stated_by.h"
+#include "node/control/i18n/title.h"
 #include "node/control/rpc/entry_warnings.h"
 #include "node/http/html/page_layout.h"
-#include "node/http/html/title.h"
-#include "node/http/i18n/locale.h"
-#include "node/http/i18n/stated_by.h"
 #include "store/util/append.h"
 #include "store/util/url.h"
 

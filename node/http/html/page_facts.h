@@ -6,8 +6,8 @@
 #ifndef FC_NODE_HTTP_HTML_PAGE_FACTS_H
 #define FC_NODE_HTTP_HTML_PAGE_FACTS_H
 
+#include "node/control/rows/fact_rows.h"
 #include "node/http/html/page_layout.h"
-#include "node/http/rows/fact_rows.h"
 
 /* Appends the most important facts, which are the rows of the section FC_ROW_KEY. */
 void fc_page_key_facts(struct fc_html_page *page, const struct fc_fact_rows *rows);

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/http/i18n/files.h"
+#include "node/control/i18n/files.h"
 #include "node/http/server/privacy.h"
 #include "node/http/server/site_branding.h"
 #include "store/util/append.h"

@@ -4,7 +4,7 @@
 #ifndef FC_NODE_HTTP_HTML_PAGE_LAYOUT_H
 #define FC_NODE_HTTP_HTML_PAGE_LAYOUT_H
 
-#include "node/http/i18n/markup.h"
+#include "node/http/page/markup.h"
 #include "node/http/server/http.h"
 #include "store/util/append.h"
 

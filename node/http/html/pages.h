@@ -7,7 +7,7 @@
 
 fc_http_handler fc_page_search, fc_page_provider, fc_page_entry, fc_page_participants,
     fc_page_participant, fc_page_sources, fc_page_source, fc_page_federation, fc_page_take_part,
-    fc_page_help;
+    fc_page_help, fc_page_machine_csv;
 
 /* The API reference. */
 fc_http_handler fc_page_api, fc_page_api_tag, fc_page_api_operation, fc_page_api_schemas,

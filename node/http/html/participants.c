@@ -1,14 +1,14 @@
 /* Participant pages: the list, and the offers of each participant. */
 #include <string.h>
 
+#include "node/control/i18n/locale.h"
+#include "node/control/i18n/title.h"
 #include "node/control/render/show.h"
+#include "node/control/rows/sources.h"
 #include "node/control/rpc/entry_warnings.h"
 #include "node/http/html/internal.h"
 #include "node/http/html/page_facts.h"
 #include "node/http/html/pages.h"
-#include "node/http/html/title.h"
-#include "node/http/i18n/locale.h"
-#include "node/http/rows/sources.h"
 #include "node/http/server/paging.h"
 #include "store/derived/strays/listing.h"
 #include "store/model/description/document.h"

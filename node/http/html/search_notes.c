@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "node/http/html/page_layout.h"
-#include "node/http/server/readable.h"
+#include "node/state/restricted/readable.h"
 #include "store/index/postings/rebuild.h"
 #include "store/search/parse/machine_ranges.h"
 #include "store/search/read/query_result.h"

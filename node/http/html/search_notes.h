@@ -3,7 +3,7 @@
 #define FC_NODE_HTTP_HTML_SEARCH_NOTES_H
 
 #include "node/http/html/page_layout.h"
-#include "node/http/server/readable.h"
+#include "node/state/restricted/readable.h"
 #include "store/search/read/query_result.h"
 
 /* Appends the notices that follow the hits. They say how many weak matches were left out, and how

@@ -2,8 +2,8 @@
 
 #include <string.h>
 
+#include "node/control/i18n/locale.h"
 #include "node/http/html/page_layout.h"
-#include "node/http/i18n/locale.h"
 
 void fc_html_updated(const struct fc_value_writer *writer, const char *date)
 {

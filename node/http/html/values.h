@@ -3,7 +3,7 @@
 #define FC_NODE_HTTP_HTML_VALUES_H
 
 #include "node/control/rpc/feed_times.h"
-#include "node/http/i18n/markup.h"
+#include "node/http/page/markup.h"
 #include "store/core/replica/replica.h"
 #include "store/model/description/description.h"
 

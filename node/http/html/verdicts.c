@@ -10,8 +10,8 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "node/control/i18n/violation.h"
 #include "node/control/rpc/verdicts.h"
-#include "node/http/i18n/violation.h"
 #include "store/derived/rules/cache.h"
 
 #define ADVICE_START "<details><summary>{verdict.advice}</summary>"

@@ -1,6 +1,6 @@
 #include "node/http/mcp/remarks.h"
 
-#include "node/http/i18n/stated_by.h"
+#include "node/control/i18n/stated_by.h"
 #include "store/util/append.h"
 
 void fc_mcp_remark_copier(const struct fc_json_value *offer, struct fc_buf *out)

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "node/http/i18n/markup.h"
+#include "node/http/page/markup.h"
 #include "store/core/record/part.h"
 #include "store/model/description/document.h"
 #include "store/rdf/graph/strict.h"

@@ -1,9 +1,9 @@
 #include "node/http/oai/record.h"
 
 #include "node/formats/dcat_import/origins.h"
-#include "node/http/i18n/markup.h"
 #include "node/http/interop/dcat_lookup.h"
 #include "node/http/oai/dublin_core.h"
+#include "node/http/page/markup.h"
 #include "node/http/server/http.h"
 #include "store/rdf/write/write.h"
 #include "store/util/date.h"

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "node/http/i18n/markup.h"
+#include "node/http/page/markup.h"
 #include "node/http/syntax/text.h"
 #include "store/core/record/entry.h"
 #include "store/model/document/text.h"

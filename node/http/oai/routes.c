@@ -7,10 +7,10 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "node/http/i18n/markup.h"
 #include "node/http/interop/interop.h"
 #include "node/http/oai/dublin_core.h"
 #include "node/http/oai/record.h"
+#include "node/http/page/markup.h"
 #include "node/http/server/site_branding.h"
 #include "node/os/clock.h"
 #include "store/core/record/part.h"

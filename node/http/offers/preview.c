@@ -3,9 +3,10 @@
  * published. */
 
 #include "node/control/render/show.h"
+#include "node/control/rows/sources.h"
 #include "node/formats/input/documents.h"
 #include "node/http/offers/offers.h"
-#include "node/http/rows/sources.h"
+#include "node/http/server/request_options.h"
 #include "node/http/v1/v1.h"
 #include "store/util/json/json.h"
 

@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-#include "node/http/i18n/messages.h"
+#include "node/control/i18n/messages.h"
 
 const struct fc_certificate *fc_offers_certificate(struct fc_http_call *call)
 {

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "node/http/i18n/messages.h"
+#include "node/control/i18n/messages.h"
 #include "node/http/offers/offers.h"
 #include "node/http/offers/upload_plan.h"
 #include "node/http/server/keyless_members.h"

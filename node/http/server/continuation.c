@@ -25,32 +25,6 @@ void fc_http_ask(struct fc_http_call *call, enum fc_verb verb, struct fc_span ar
     call->outcome = FC_HTTP_QUESTION;
 }
 
-/* The daemon regularly publishes a snapshot of its status. This function runs a read-only request
- * against that snapshot, on the calling thread. Returns FC_E_AGAIN if there is no recent
- * snapshot. */
-static enum fc_err answer_from_snapshot(struct fc_http_call *call, enum fc_verb verb,
-                                        struct fc_span arguments, struct fc_buf *response)
-{
-    struct fc_snapshots *snapshots = call->server->setup.snapshots;
-    struct fc_snapshot snapshot = {};
-    struct fc_service service;
-    struct fc_buf request = {};
-    enum fc_err err = FC_E_AGAIN;
-    if (snapshots)
-        err = fc_snapshots_copy_latest(snapshots, fc_clock_mono_us(), SNAPSHOT_AGE_MAX_US, &service,
-                                       &snapshot);
-    if (err == FC_OK) {
-        service.replica = call->replica;
-        fc_service_request(verb, arguments, &request);
-        err = fc_buf_check(&request);
-    }
-    if (err == FC_OK)
-        err = fc_service_look(&service, fc_buf_span(&request), call->now_ms, response);
-    fc_buf_finish(&request);
-    fc_snapshot_finish(&snapshot);
-    return err;
-}
-
 bool fc_http_trusts_clock(const struct fc_http_call *call)
 {
     struct fc_snapshots *snapshots = call->server->setup.snapshots;
@@ -62,25 +36,43 @@ bool fc_http_trusts_clock(const struct fc_http_call *call)
     return gate.is_running && verdict.is_allowed && verdict.time_ms == call->now_ms;
 }
 
-/* Answers a status request from the snapshot if possible, and otherwise asks the daemon. */
-void fc_http_look(struct fc_http_call *call, enum fc_verb verb, fc_http_then *then)
+/* Returns FC_E_AGAIN if there is no recent snapshot, and FC_OK if the call is answered. */
+static enum fc_err answer_from_snapshot(struct fc_http_call *call)
+{
+    struct fc_snapshots *snapshots = call->server->setup.snapshots;
+    struct fc_snapshot snapshot = {};
+    struct fc_service service;
+    if (!fc_http_replica(call))
+        return FC_OK;
+    enum fc_err err = FC_E_AGAIN;
+    if (snapshots)
+        err = fc_snapshots_copy_latest(snapshots, fc_clock_mono_us(), SNAPSHOT_AGE_MAX_US, &service,
+                                       &snapshot);
+    if (err == FC_OK) {
+        service.replica = call->replica;
+        call->with_node(call, &service);
+    }
+    fc_snapshot_finish(&snapshot);
+    return err;
+}
+
+static void after_new_snapshot(struct fc_http_call *call, enum fc_err code, struct fc_span,
+                               struct fc_span)
+{
+    const enum fc_err err = code == FC_OK ? answer_from_snapshot(call) : code;
+    if (err != FC_OK)
+        fc_http_fail_err(call, err, "the node did not report its status");
+}
+
+void fc_http_look(struct fc_http_call *call, fc_http_node_handler *then)
 {
     const struct fc_span no_arguments = fc_span("\x90", 1); /* an empty MessagePack array */
-    struct fc_buf response = {};
-    struct fc_span text, body;
-    enum fc_err code;
-    if (!fc_http_replica(call))
-        return;
-    enum fc_err err = answer_from_snapshot(call, verb, no_arguments, &response);
-    if (err == FC_OK)
-        err = fc_service_read(fc_buf_span(&response), &code, &text, &body);
-    if (err == FC_OK)
-        then(call, code, text, body);
-    else if (err == FC_E_AGAIN)
-        fc_http_ask(call, verb, no_arguments, then);
-    else
+    call->with_node = then;
+    const enum fc_err err = answer_from_snapshot(call);
+    if (err == FC_E_AGAIN)
+        fc_http_ask(call, FC_VERB_SNAPSHOT, no_arguments, after_new_snapshot);
+    else if (err != FC_OK)
         fc_http_fail_err(call, err, "the node's state cannot be read");
-    fc_buf_finish(&response);
 }
 
 /* Continues with `then` when the replica receives something new, or after `wait_ms`. `after` is the

@@ -198,10 +198,10 @@ typedef void fc_http_then(struct fc_http_call *call, enum fc_err code, struct fc
                           struct fc_span body);
 void fc_http_ask(struct fc_http_call *call, enum fc_verb verb, struct fc_span arguments,
                  fc_http_then *then);
-/* The same for what a node says of itself (STATUS, PEERS): answered at once from the daemon's last
- * turn and the replica of this handler, whatever the daemon is at. One that has not come round for
- * long is asked, as above. */
-void fc_http_look(struct fc_http_call *call, enum fc_verb verb, fc_http_then *then);
+/* Runs `then` with the daemon's last snapshot and this handler's replica, whatever the daemon is
+ * at. A daemon that has left none for long is asked for one first, so that a halt shows. */
+typedef void fc_http_node_handler(struct fc_http_call *call, const struct fc_service *node);
+void fc_http_look(struct fc_http_call *call, fc_http_node_handler *then);
 /* Runs `then` when something arrived after `index` in the arrival log's epoch, when `wait_ms` have
  * passed, or when the server stops, whichever is first. A wait of a second or more takes a place
  * (node/http/limits/waiters.h), and is answered 503 if there is none. If the client has left, the

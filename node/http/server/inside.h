@@ -122,6 +122,7 @@ struct fc_http_call {
     enum fc_http_outcome outcome;
     fc_http_handler *next; /* after a wait or a job */
     fc_http_then *then;    /* after a question */
+    fc_http_node_handler *with_node; /* after a new snapshot */
     struct fc_buf question;
     struct fc_http_queued *queued;
     struct fc_http_waiter waiter;

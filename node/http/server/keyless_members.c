@@ -12,7 +12,7 @@ uint32_t fc_http_count_members(struct fc_http_call *call, const struct fc_hash *
                                  .home = fc_http_home(call)};
     struct fc_buf arguments = {}, request = {}, response = {};
     struct fc_span text, body;
-    struct fc_unpack in;
+    struct fc_json_value *answer = nullptr;
     enum fc_err code = FC_OK;
     uint32_t count = 0;
     fc_group_members_pack_request(provider, group, &arguments);
@@ -23,10 +23,9 @@ uint32_t fc_http_count_members(struct fc_http_call *call, const struct fc_hash *
     const bool has_response = is_ready && fc_service_look(&service, fc_buf_span(&request),
                                                           fc_http_now_ms(call), &response) == FC_OK;
     if (has_response && fc_service_read(fc_buf_span(&response), &code, &text, &body) == FC_OK &&
-        code == FC_OK) {
-        fc_unpack_init(&in, body);
-        count = fc_group_members_count(&in, state);
-    }
+        code == FC_OK && fc_json_load(body, &answer) == FC_OK)
+        count = fc_group_members_count(answer, state);
+    fc_json_free(answer);
     fc_buf_finish(&arguments);
     fc_buf_finish(&request);
     fc_buf_finish(&response);

@@ -5,7 +5,7 @@
 #define FC_NODE_HTTP_SERVER_VIEWS_H
 
 #include "node/http/server/http.h"
-#include "node/http/server/readable.h"
+#include "node/state/restricted/readable.h"
 
 /* Fills `readable` with the public replica, and with the views of the participants that the caller
  * reads for. It is valid until the handler returns. Only routes with FC_HTTP_VIEWS get views.

@@ -2,8 +2,9 @@
 #include <string.h>
 
 #include "node/control/render/show.h"
+#include "node/control/rows/sources.h"
 #include "node/control/rpc/withheld.h"
-#include "node/http/rows/sources.h"
+#include "node/http/server/request_options.h"
 #include "node/http/server/views.h"
 #include "node/http/v1/receipts.h"
 #include "node/http/v1/v1.h"

@@ -1,7 +1,8 @@
 /* GET /v1/files: the files of a dataset, by its key. */
 #include "node/control/render/description.h"
-#include "node/http/rows/sources.h"
+#include "node/control/rows/sources.h"
 #include "node/http/server/paging.h"
+#include "node/http/server/request_options.h"
 #include "node/http/server/views.h"
 #include "node/http/v1/v1.h"
 #include "store/derived/offers/lookup.h"

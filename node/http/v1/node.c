@@ -8,6 +8,8 @@
 #include "node/control/oversight/findings.h"
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
+#include "node/control/reports/peers.h"
+#include "node/control/reports/status.h"
 #include "node/control/rpc/withheld.h"
 #include "node/http/server/server.h"
 #include "node/http/v1/openapi.h"
@@ -32,19 +34,13 @@ static void get_health(struct fc_http_call *call)
     fc_http_reply_static(call, 200, text_plain, fc_span_str("ok\n"));
 }
 
-/* Reads what the daemon answered; false: the call was answered. */
-static bool read_status(struct fc_http_call *call, enum fc_err code, struct fc_span text,
-                        struct fc_span body, struct fc_message_status *status)
+/* False: the call was answered. */
+static bool read_status(struct fc_http_call *call, const struct fc_service *node,
+                        struct fc_node_status *status)
 {
-    struct fc_unpack in;
-    if (code != FC_OK) {
-        fc_api_refuse(call, code, text, "the node did not report its status");
-        return false;
-    }
-    fc_unpack_init(&in, body);
-    fc_message_get_status(&in, status);
-    if (fc_unpack_end(&in) != FC_OK) {
-        fc_http_fail_err(call, FC_E_FORMAT, "the node's response cannot be read");
+    const enum fc_err err = fc_node_status_read(node, node->snapshot, fc_http_now_ms(call), status);
+    if (err != FC_OK) {
+        fc_http_fail_err(call, err, "the node did not report its status");
         return false;
     }
     fc_http_set(call, "Cache-Control", "no-store");
@@ -88,14 +84,14 @@ static bool may_see_conditions(struct fc_http_call *call, const struct fc_hash *
 }
 
 static void collect_conditions(struct fc_http_call *call, struct fc_replica *replica,
-                               const struct fc_message_status *status, struct fc_conditions *out)
+                               const struct fc_node_status *status, struct fc_conditions *out)
 {
     const struct fc_condition_inputs inputs = {fc_http_home(call), replica, fc_http_board(call), status};
     fc_conditions_collect(&inputs, out);
 }
 
 static void conditions_json(struct fc_json *json, struct fc_http_call *call,
-                            const struct fc_message_status *status)
+                            const struct fc_node_status *status)
 {
     struct fc_conditions conditions = {0};
     struct fc_replica *replica = fc_http_replica_if_readable(call);
@@ -106,14 +102,13 @@ static void conditions_json(struct fc_json *json, struct fc_http_call *call,
     fc_conditions_finish(&conditions);
 }
 
-static void then_status(struct fc_http_call *call, enum fc_err code, struct fc_span text,
-                        struct fc_span body)
+static void then_status(struct fc_http_call *call, const struct fc_service *node)
 {
-    struct fc_message_status status;
-    if (read_status(call, code, text, body, &status)) {
+    struct fc_node_status status;
+    if (read_status(call, node, &status)) {
         struct fc_json *json = fc_json_create();
         fc_json_object(json, NULL);
-        fc_show_status_members(json, &status);
+        fc_node_status_json(json, &status);
         public_entries_json(json, call);
         federation_json(json, call, &status.operator_id);
         conditions_json(json, call, &status);
@@ -124,45 +119,30 @@ static void then_status(struct fc_http_call *call, enum fc_err code, struct fc_s
 
 static void get_status(struct fc_http_call *call)
 {
-    fc_http_look(call, FC_VERB_STATUS, then_status);
+    fc_http_look(call, then_status);
 }
 
-static void then_ready(struct fc_http_call *call, enum fc_err code, struct fc_span text,
-                       struct fc_span body)
+static void then_ready(struct fc_http_call *call, const struct fc_service *node)
 {
-    struct fc_message_status status;
+    struct fc_node_status status;
     struct fc_buf line = {0};
-    if (!read_status(call, code, text, body, &status))
+    if (!read_status(call, node, &status))
         return;
-    const char *word = fc_show_ready(&status) ? fc_show_sync(&status) : fc_show_unready(&status);
+    const char *word = fc_node_is_ready(&status) ? fc_node_sync(&status) : fc_node_why_unready(&status);
     fc_buf_format(&line, "%s\n", word);
-    fc_http_reply(call, fc_show_ready(&status) ? 200 : 503, text_plain, &line);
+    fc_http_reply(call, fc_node_is_ready(&status) ? 200 : 503, text_plain, &line);
 }
 
 static void get_ready(struct fc_http_call *call)
 {
-    fc_http_look(call, FC_VERB_STATUS, then_ready);
+    fc_http_look(call, then_ready);
 }
 
-static void then_peers(struct fc_http_call *call, enum fc_err code, struct fc_span text,
-                       struct fc_span body)
+static void then_peers(struct fc_http_call *call, const struct fc_service *node)
 {
-    struct fc_unpack in;
-    if (code != FC_OK) {
-        fc_api_refuse(call, code, text, "the node did not report its peers");
-        return;
-    }
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
-    fc_json_array(json, "peers");
-    fc_unpack_init(&in, body);
-    uint32_t count = fc_unpack_array(&in, 0, UINT16_MAX);
-    for (uint32_t i = 0; i < count && in.err == FC_OK; i++) {
-        struct fc_message_peer peer;
-        fc_message_get_peer(&in, &peer);
-        fc_show_peer_json(json, &peer);
-    }
-    fc_json_end(json);
+    fc_peers_json(json, node, node->snapshot);
     fc_json_end(json);
     fc_http_set(call, "Cache-Control", "no-store");
     fc_http_reply_json(call, 200, json);
@@ -170,7 +150,7 @@ static void then_peers(struct fc_http_call *call, enum fc_err code, struct fc_sp
 
 static void get_peers(struct fc_http_call *call)
 {
-    fc_http_look(call, FC_VERB_PEERS, then_peers);
+    fc_http_look(call, then_peers);
 }
 
 /* -- counts (Prometheus text exposition format 0.0.4) ------------------------------------------ */
@@ -181,7 +161,7 @@ static void time_metric(struct fc_buf *out, const char *name, const char *help, 
     fc_buf_format(out, "%s %" PRIu64 ".%03u\n", name, wall_ms / 1000, (unsigned)(wall_ms % 1000));
 }
 
-static void catalogue_metrics(struct fc_buf *out, const struct fc_message_status *status)
+static void catalogue_metrics(struct fc_buf *out, const struct fc_node_status *status)
 {
     fc_metric_family(out, "fedcat_build_info", "gauge",
                      "Always 1; the label is the fedcat version.");
@@ -227,16 +207,16 @@ static void catalogue_metrics(struct fc_buf *out, const struct fc_message_status
               status->store_fault.len > 0);
 }
 
-static void network_metrics(struct fc_buf *out, const struct fc_message_status *status)
+static void network_metrics(struct fc_buf *out, const struct fc_node_status *status)
 {
     const struct fc_core_status *core = &status->core;
     fc_metric(out, "fedcat_ready", "gauge", "1 while /readyz responds with 200.",
-              fc_show_ready(status));
+              fc_node_is_ready(status));
     fc_metric(out, "fedcat_operator_revoked", "gauge", "1 while this node's operator is revoked.",
               status->health.membership == FC_MEMBERSHIP_REVOKED);
     fc_metric(out, "fedcat_refused_by_peers", "gauge",
               "1 while peers refuse this node's certificate, usually because it was revoked.",
-              fc_show_refused(status));
+              fc_node_is_refused(status));
     fc_metric(out, "fedcat_open_peers", "gauge", "Peers with an open session.", core->open);
     fc_metric(out, "fedcat_dialling_peers", "gauge", "Peers being dialled.", core->dialling);
     fc_metric(out, "fedcat_in_sync_peers", "gauge",
@@ -334,7 +314,7 @@ static void process_metrics(struct fc_buf *out, uint64_t started_ms)
 }
 
 static void condition_metrics(struct fc_buf *out, struct fc_http_call *call,
-                              struct fc_replica *replica, const struct fc_message_status *status)
+                              struct fc_replica *replica, const struct fc_node_status *status)
 {
     struct fc_conditions conditions = {0};
     collect_conditions(call, replica, status, &conditions);
@@ -351,14 +331,13 @@ static void condition_metrics(struct fc_buf *out, struct fc_http_call *call,
     fc_conditions_finish(&conditions);
 }
 
-static void then_metrics(struct fc_http_call *call, enum fc_err code, struct fc_span text,
-                         struct fc_span body)
+static void then_metrics(struct fc_http_call *call, const struct fc_service *node)
 {
-    struct fc_message_status status;
+    struct fc_node_status status;
     struct fc_http_stats stats;
     struct fc_buf out = {0};
     struct fc_replica *replica;
-    if (!read_status(call, code, text, body, &status) || !(replica = fc_http_replica(call))) {
+    if (!read_status(call, node, &status) || !(replica = fc_http_replica(call))) {
         return;
     }
     fc_http_stats_of(call, &stats);
@@ -397,7 +376,7 @@ static void then_metrics(struct fc_http_call *call, enum fc_err code, struct fc_
 
 static void get_metrics(struct fc_http_call *call)
 {
-    fc_http_look(call, FC_VERB_STATUS, then_metrics);
+    fc_http_look(call, then_metrics);
 }
 
 /* -- what there is ----------------------------------------------------------------------------- */

@@ -2,8 +2,8 @@
 
 #include <stdio.h>
 
-#include "node/http/v1/search_currency.h"
-#include "node/http/v1/search_reading.h"
+#include "node/control/search/page_defaults.h"
+#include "node/control/search/reading.h"
 
 enum { CANDIDATES_MAX = 8 };
 

@@ -3,8 +3,8 @@
 #ifndef FC_NODE_HTTP_V1_OVERVIEW_H
 #define FC_NODE_HTTP_V1_OVERVIEW_H
 
-#include "node/http/i18n/messages.h"
-#include "node/http/server/readable.h"
+#include "node/control/i18n/messages.h"
+#include "node/state/restricted/readable.h"
 
 enum { FC_OVERVIEW_SECTIONS_MAX = 3, FC_OVERVIEW_QUESTIONS_MAX = 3 };
 

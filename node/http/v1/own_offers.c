@@ -135,16 +135,17 @@ enum fc_err fc_own_feed_groups(const struct fc_own_feed *feed,
     fc_message_put_hash(&arguments, &feed->participant);
     enum fc_err err = query_service(feed, FC_VERB_GROUPS, &arguments, &storage, &in);
 
+    struct fc_json_value *answer = nullptr;
+    if (err == FC_OK)
+        err = fc_json_load(fc_span(in.data, in.len), &answer);
+    const struct fc_json_value *names = fc_json_get(answer, "groups");
     each(ctx, built_in);
-    /* The response is [[name, ...]]. */
-    fc_unpack_array(&in, 1, 1);
-    const uint32_t count = fc_unpack_array(&in, 0, UINT32_MAX);
-    for (uint32_t i = 0; i < count && err == FC_OK; i++) {
-        const struct fc_span name = fc_unpack_str(&in, FC_TEXT_BYTES_MAX);
-        err = in.err;
-        if (err == FC_OK && !fc_span_eq(name, built_in))
+    for (size_t i = 0; i < fc_json_count(names); i++) {
+        const struct fc_span name = fc_span_str(fc_json_as_text(fc_json_at(names, i)));
+        if (!fc_span_eq(name, built_in))
             each(ctx, name);
     }
+    fc_json_free(answer);
     fc_buf_finish(&storage);
     return err == FC_E_MISSING ? FC_OK : err;
 }

@@ -1,13 +1,14 @@
 /* Participants, their histories, records, the charter. */
 #include <string.h>
 
+#include "node/control/i18n/control_sentence.h"
 #include "node/control/render/attestations.h"
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
+#include "node/control/rows/sources.h"
 #include "node/control/rpc/withheld.h"
-#include "node/http/i18n/control_sentence.h"
-#include "node/http/rows/sources.h"
 #include "node/http/server/privacy.h"
+#include "node/http/server/request_options.h"
 #include "node/http/syntax/text.h"
 #include "node/http/v1/v1.h"
 #include "store/core/ledger/decisions/preview.h"

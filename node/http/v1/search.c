@@ -1,17 +1,15 @@
 /* Search, from this node's own index as of the last commit. */
 #include <string.h>
 
-#include "node/control/render/show.h"
-#include "node/control/rpc/signature.h"
-#include "node/http/i18n/messages.h"
-#include "node/http/rows/sources.h"
+#include "node/control/i18n/messages.h"
+#include "node/control/search/answer.h"
+#include "node/control/search/filters.h"
+#include "node/control/search/reading.h"
+#include "node/control/search/typing.h"
+#include "node/http/server/request_options.h"
 #include "node/http/server/views.h"
 #include "node/http/v1/overview.h"
 #include "node/http/v1/search_body.h"
-#include "node/http/v1/search_filters.h"
-#include "node/http/v1/search_form.h"
-#include "node/http/v1/search_reading.h"
-#include "node/http/v1/search_typing.h"
 #include "node/http/v1/v1.h"
 #include "store/search/parse/machine_ranges.h"
 #include "store/util/append.h"
@@ -46,7 +44,7 @@ static bool read_text(struct fc_http_call *call, struct fc_span text, struct fc_
 static bool read_filters(struct fc_http_call *call, struct fc_query *query, struct fc_buf *address)
 {
     struct fc_search_filters filters = {.address = address};
-    if (fc_search_filters_read(call, query, &filters))
+    if (fc_request_filters(call, query, &filters))
         return true;
     fc_http_fail(call, 400, "QUERY", "%s", filters.fault);
     return false;
@@ -143,100 +141,10 @@ static bool read_query(struct fc_http_call *call, struct fc_span text, struct fc
 
 /* -- what is answered -------------------------------------------------------------------------- */
 
-static void facet_json(struct fc_json *json, const struct fc_query_facet *facet)
-{
-    fc_json_object(json, fc_facet_name(facet->facet));
-    fc_json_array(json, "values");
-    for (uint32_t i = 0; i < facet->value_count; i++)
-        fc_search_value_json(json, &facet->values[i]);
-    fc_json_end(json);
-    fc_json_uint(json, "others", facet->others);
-    fc_json_end(json);
-}
-
 static void set_headers(struct fc_http_call *call)
 {
     fc_http_set(call, "Cache-Control", "no-cache");
     fc_http_set(call, "Vary", "Accept-Language");
-}
-
-/* Growing the response step by step would copy it several times. */
-static void make_room(struct fc_json *json, uint32_t hit_count)
-{
-    enum { HIT_BYTES = 1536 };
-    struct fc_buf *out = fc_json_members(json);
-    size_t bytes = (size_t)hit_count * HIT_BYTES;
-    if (out && fc_buf_extend(out, bytes))
-        out->len -= bytes;
-}
-
-static enum fc_err rows_json(struct fc_json *json, struct fc_hit_reading *reading,
-                             const struct fc_query_hit *hit)
-{
-    struct fc_hit_rows rows;
-    enum fc_err err = fc_hit_rows_read(reading, hit, &rows);
-    fc_fact_rows_json(json, &rows.rows);
-    if (rows.group.len > 0) {
-        fc_json_span(json, "group", fc_buf_span(&rows.group));
-        fc_json_span(json, "group_filter", fc_hit_rows_group_filter(&rows));
-    }
-    fc_hit_rows_finish(&rows);
-    return err;
-}
-
-/* `reader`: whose words the hits' rows are in; NULL: they have none. */
-static void reply_result(struct fc_http_call *call, const struct fc_readable *readable, const struct fc_query *query,
-                         const struct fc_query_result *result, const struct fc_query_fault *note,
-                         const struct fc_hit_check *checks, const struct fc_row_reader *reader,
-                         const struct fc_search_reading *reading)
-{
-    enum fc_err err = FC_OK;
-    struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
-    fc_json_uint(json, "total", result->total);
-    fc_json_bool(json, "at_most", result->at_most);
-    fc_json_uint(json, "entries", result->entries);
-    fc_json_time(json, "as_of", result->as_of_ms);
-    struct fc_hit_reading hits = {.readable = readable,
-                                  .query = query,
-                                  .reader = reader,
-                                  .scope = FC_ROWS_CARD,
-                                  .shows_sources = true};
-    make_room(json, result->hit_count);
-    fc_json_array(json, "hits");
-    for (uint32_t i = 0; i < result->hit_count; i++) {
-        fc_search_hit_json(json, &result->hits[i], fc_http_root(call), &checks[i]);
-        if (reader && err == FC_OK)
-            err = rows_json(json, &hits, &result->hits[i]);
-        fc_json_end(json);
-    }
-    fc_hit_reading_finish(&hits);
-    fc_json_end(json);
-    fc_json_object(json, "facets");
-    for (uint32_t i = 0; i < result->facet_count; i++)
-        facet_json(json, &result->facets[i]);
-    fc_search_attributes_json(json, result);
-    fc_json_end(json);
-    fc_show_span_json(json, "next", result->next);
-    fc_search_also_json(json, result->also, result->also_count);
-    fc_search_filters_json(json, result->filters, result->filter_count);
-    fc_json_uint(json, "truncated_entries", result->truncated);
-    fc_json_uint(json, "loose_matches", result->loose);
-    fc_search_currencies_json(json, result->other_currencies);
-    fc_search_limits_json(json, result->caveats);
-    if (result->by_verdict)
-        fc_search_pending_json(json, result->has_rules, result->pending_verdicts);
-    fc_search_offers_json(json, result->pending_offers, result->by_attestation, result->issuers);
-    fc_search_unjudged_json(json, query, result);
-    fc_search_note_json(json, fc_query_note_to_show(note, &result->note));
-    if (reading && err == FC_OK) {
-        const struct fc_search_labeller labeller = {fc_words_choose(query->languages), result};
-        err = fc_search_reading_json(json, reading, &labeller, fc_http_root(call));
-    }
-    fc_json_end(json);
-    set_headers(call);
-    fc_http_again_until(call, result->next_change_ms);
-    fc_api_reply_json(call, json, err, "the hits cannot be described");
 }
 
 static void refuse_run(struct fc_http_call *call, struct fc_replica *replica, enum fc_err err)
@@ -265,30 +173,33 @@ static void answer(struct fc_http_call *call, struct fc_query *query,
                    struct fc_search_reading *reading, bool loosens)
 {
     struct fc_request_reader reader;
-    struct fc_query_result *result = NULL;
     struct fc_readable readable;
-    struct fc_hit_check standings[FC_QUERY_LIMIT_MAX];
+    uint64_t next_change_ms;
     query->now_ms = fc_http_now_ms(call);
     if (!fc_http_readable(call, &readable))
         return;
-    struct fc_replica *replica = readable.replica;
-    enum fc_err err = fc_readable_search(&readable, query, &result);
-    if (reading)
-        fc_search_parts_set_order(&reading->parts, query);
-    if (reading && loosens && err == FC_OK)
-        err = fc_search_reading_loosen(reading, &readable, query, result);
+    const struct fc_search search = {
+        .readable = &readable,
+        .query = query,
+        .note = note,
+        .root = fc_http_root(call),
+        .row_reader = with_rows ? fc_request_reader(call, &reader) : NULL,
+        .reading = reading,
+        .converts_rows = true,
+        .loosens = loosens,
+        .words = reading ? fc_words_choose(query->languages) : NULL};
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    const enum fc_err err = fc_search_answer(&search, json, &next_change_ms);
     if (err != FC_OK) {
-        refuse_run(call, replica, err);
-    } else if ((err = fc_signature_of_hits(replica, readable.views, result, fc_http_now_ms(call),
-                                           standings))) {
-        fc_http_fail_err(call, err, "status lists cannot be read");
-    } else {
-        if (with_rows)
-            reader.reader = fc_result_reader(result, *fc_request_reader(call, &reader));
-        reply_result(call, &readable, query, result, note, standings,
-                     with_rows ? &reader.reader : NULL, reading);
+        fc_json_destroy(json);
+        refuse_run(call, readable.replica, err);
+        return;
     }
-    fc_query_result_destroy(result);
+    fc_json_end(json);
+    set_headers(call);
+    fc_http_again_until(call, next_change_ms);
+    fc_http_reply_json(call, 200, json);
 }
 
 /* The words of the query are taken to be in the reader's first language. */

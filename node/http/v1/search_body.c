@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/http/v1/search_form.h"
 #include "store/search/parse/dates.h"
 #include "store/search/parse/fields.h"
 #include "store/util/json/json.h"

@@ -3,9 +3,9 @@
 #ifndef FC_NODE_HTTP_V1_SEARCH_BODY_H
 #define FC_NODE_HTTP_V1_SEARCH_BODY_H
 
-#include "store/search/run/query.h"
+#include "node/control/search/filters.h"
 
-enum { FC_SEARCH_BODY_BYTES_MAX = 64 * 1024, FC_SEARCH_FAULT_BYTES = 320 };
+enum { FC_SEARCH_BODY_BYTES_MAX = 64 * 1024 };
 
 struct fc_search_body {
     struct fc_query query; /* its cursor lies in `cursor`: not to be copied */

@@ -4,15 +4,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/control/cli/signature.h"
+#include "node/control/cli/rules/signature.h"
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
+#include "node/control/rows/sources.h"
 #include "node/control/rpc/entry_warnings.h"
 #include "node/control/rpc/feed_times.h"
 #include "node/control/rpc/signature.h"
 #include "node/control/rpc/withheld.h"
 #include "node/http/dsp/negotiation_details.h"
-#include "node/http/rows/sources.h"
 #include "node/http/server/paging.h"
 #include "store/core/record/restricted.h"
 #include "store/core/replica/news.h"
@@ -31,29 +31,6 @@ void fc_api_note_feed(struct fc_http_call *call, struct fc_replica *replica,
     snprintf(text, sizeof text, "version=%s, signed=%s%s", fc_version_text(feed->version, version),
              fc_date_text(feed->time_ms, signed_at), contested ? ", contested" : "");
     fc_http_set(call, "Fedcat-Feed", text);
-}
-
-static char *put_hash(char *at, const struct fc_hash *hash)
-{
-    fc_hex(hash->b, sizeof hash->b, at);
-    return at + 2 * sizeof hash->b;
-}
-
-char *fc_api_entry_path(const char *root, const struct fc_hash *participant,
-                        const struct fc_hash *key_hash, char out[FC_API_ENTRY_PATH_BYTES])
-{
-    char *at = mempcpy(out, root, strnlen(root, FC_HTTP_BASE_BYTES));
-    at = put_hash(stpcpy(at, "/v1/participants/"), participant);
-    put_hash(stpcpy(at, "/entries/"), key_hash);
-    return out;
-}
-
-char *fc_api_page_path(const struct fc_hash *participant, const struct fc_hash *key_hash,
-                       char out[FC_API_PAGE_PATH_BYTES])
-{
-    char *at = put_hash(stpcpy(out, "/entry/"), participant);
-    put_hash(stpcpy(at, "/"), key_hash);
-    return out;
 }
 
 void fc_api_href_json(struct fc_json *json, const struct fc_http_call *call, const char *path)

@@ -2,10 +2,11 @@
 #ifndef FC_NODE_HTTP_V1_V1_H
 #define FC_NODE_HTTP_V1_V1_H
 
+#include "node/control/render/entry_paths.h"
+#include "node/control/rows/fact_rows.h"
 #include "node/control/rpc/message.h"
-#include "node/http/rows/fact_rows.h"
 #include "node/http/server/http.h"
-#include "node/http/server/readable.h"
+#include "node/state/restricted/readable.h"
 #include "store/core/ledger/rules.h"
 
 enum { FC_API_PAGE_DEFAULT = 100, FC_API_PAGE_MAX = 1000 };
@@ -16,16 +17,7 @@ static const char fc_api_proof_type[] = "application/vnd.fedcat.proof";
  * contested" where that holds. */
 void fc_api_note_feed(struct fc_http_call *call, struct fc_replica *replica,
                       const struct fc_feed *feed);
-/* "/v1/participants/<id>/entries/<H(key)>" below `root`, the server's (fc_http_root). Returns
- * `out`.
- */
-enum { FC_API_ENTRY_PATH_BYTES = 192 + FC_HTTP_BASE_BYTES };
-char *fc_api_entry_path(const char *root, const struct fc_hash *participant,
-                        const struct fc_hash *key_hash, char out[FC_API_ENTRY_PATH_BYTES]);
-/* "/entry/<id>/<H(key)>", below the same: where people see it. Returns `out`. */
-enum { FC_API_PAGE_PATH_BYTES = 160 };
-char *fc_api_page_path(const struct fc_hash *participant, const struct fc_hash *key_hash,
-                       char out[FC_API_PAGE_PATH_BYTES]);
+static_assert((int)FC_API_ROOT_BYTES >= (int)FC_HTTP_BASE_BYTES);
 /* "href": a path of this server's, below its root. */
 void fc_api_href_json(struct fc_json *json, const struct fc_http_call *call, const char *path);
 /* One value: what `fedcat list --json` says, and where it is; with `about` (NULL: without) also

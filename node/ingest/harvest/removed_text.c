@@ -5,7 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "node/control/cli/rules_client.h"
+#include "node/control/cli/rules/rules_client.h"
 #include "node/ingest/harvest/internal.h"
 #include "store/util/os/file.h"
 #include "store/util/sorted.h"
@@ -135,11 +135,12 @@ static enum fc_err record_entry(void *ctx, const struct fc_message_entry *messag
     return FC_OK;
 }
 
-static enum fc_err record_block(void *ctx, const struct fc_block *block)
+static enum fc_err record_block(void *ctx, const struct fc_json_value *block)
 {
     struct review *review = ctx;
-    const struct item *item = find_item(review, &block->key_hash);
-    if (item && !block->lifted)
+    const struct fc_hash key_hash = fc_json_hash_of(block, "key_hash");
+    const struct item *item = find_item(review, &key_hash);
+    if (item && !fc_json_bool_of(block, "lifted"))
         review->feed_entries[item - review->items].blocked = true;
     return FC_OK;
 }

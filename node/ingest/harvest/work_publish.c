@@ -8,6 +8,7 @@
  * `work->old_keys` and `work->new_keys` are the source's public keys before and after the harvest.
  * If the source has nothing public, `new_keys` is not filled in, and `old_keys` stays its key
  * list. */
+#include "node/control/cli/client_status.h"
 #include "node/formats/input/no_entries.h"
 #include "node/ingest/harvest/work.h"
 
@@ -141,7 +142,7 @@ static enum fc_err list_unowned(struct fc_harvest_work *work)
  * loop. */
 static enum fc_err drop_records_from_own_federation(struct fc_harvest_work *work)
 {
-    struct fc_message_status status;
+    struct fc_client_status status;
     enum fc_err err = fc_client_status(work->publisher.client, &status);
     size_t restricted_dropped = 0;
     if (err == FC_OK && !work->nothing_public)

@@ -5,7 +5,9 @@
 #include <stdlib.h>
 
 #include "node/control/cli/client_signing.h"
-#include "node/control/cli/rules_client.h"
+#include "node/control/cli/client_status.h"
+#include "node/control/cli/rules/rules_client.h"
+#include "node/control/rpc/future_heads.h"
 #include "node/control/rpc/groups/group_members.h"
 #include "node/os/clock.h"
 #include "node/state/home/submissions.h"
@@ -13,7 +15,7 @@
 
 uint64_t fc_publisher_other_changes(struct fc_publisher *publisher)
 {
-    struct fc_message_status status;
+    struct fc_client_status status;
     uint64_t known = publisher->arrivals;
     if (fc_client_status(publisher->client, &status) != FC_OK)
         return 0;
@@ -35,16 +37,15 @@ uint64_t fc_publisher_held_until(struct fc_publisher *publisher)
     return fc_held_back_until(participant.feed.time_ms, signing.others_time_ms);
 }
 
-static enum fc_err warn_blocked(void *ctx, const struct fc_block *block)
+static enum fc_err warn_blocked(void *ctx, const struct fc_json_value *block)
 {
-    if (!block->lifted && block->key.len > 0)
+    const char *reason = fc_json_text_of(block, "reason");
+    if (!fc_json_bool_of(block, "lifted") && fc_json_has(block, "key"))
         fc_report_warning(
             ctx,
-            "%.*s was taken down by the governors (%.*s): every version of it is withheld "
+            "%s was taken down by the governors (%s): every version of it is withheld "
             "until they lift the block",
-            (int)block->key.len, (const char *)block->key.data,
-            block->reason.len ? (int)block->reason.len : 15,
-            block->reason.len ? (const char *)block->reason.data : "no reason given");
+            fc_json_text_of(block, "key"), reason[0] ? reason : "no reason given");
     return FC_OK;
 }
 
@@ -316,23 +317,22 @@ static void note_keyless_members(struct fc_publisher *publisher, const char *gro
 {
     char text[FC_GROUP_KEYLESS_TEXT_BYTES];
     struct fc_buf arguments = {0};
-    struct fc_unpack in;
+    struct fc_json_value *answer;
     fc_group_members_pack_request(&publisher->participant, fc_span_str(group), &arguments);
-    if (fc_client_call(publisher->client, FC_VERB_GROUP, &arguments, &in) != FC_OK)
+    if (fc_client_answer(publisher->client, FC_VERB_GROUP, &arguments, &answer) != FC_OK)
         return;
-    struct fc_unpack again = in;
-    const uint32_t unconfirmed = fc_group_members_count(&again, FC_READER_UNCONFIRMED);
+    const uint32_t unconfirmed = fc_group_members_count(answer, FC_READER_UNCONFIRMED);
     if (unconfirmed > 0) {
         fc_report_note(&publisher->reporter, "%s; see fedcat group show %s",
                        fc_group_members_unconfirmed_text(unconfirmed, text), group);
     }
-    again = in;
-    const uint32_t behind = fc_group_members_count(&again, FC_READER_BEHIND);
+    const uint32_t behind = fc_group_members_count(answer, FC_READER_BEHIND);
     if (behind > 0) {
         fc_report_note(&publisher->reporter, "%s; see fedcat status",
                        fc_group_members_behind_text(behind, text));
     }
-    publisher->keyless_members = fc_group_members_count(&in, FC_READER_NO_KEY);
+    publisher->keyless_members = fc_group_members_count(answer, FC_READER_NO_KEY);
+    fc_json_free(answer);
     if (publisher->keyless_members > 0) {
         fc_report_note(&publisher->reporter, "%s; see fedcat group show %s",
                        fc_group_members_keyless_text(publisher->keyless_members, text), group);

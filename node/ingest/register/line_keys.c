@@ -1,6 +1,6 @@
 /* A line keeps the key of the row that it was published as, whatever its holder is called now.
  * Otherwise a withdrawal could miss its row, and leave it valid. */
-#include "node/control/cli/registers_client.h"
+#include "node/control/cli/rules/registers_client.h"
 #include "node/ingest/register/import_run.h"
 #include "store/util/text/words.h"
 

@@ -1,6 +1,6 @@
 #include "node/ingest/register/offer_edits.h"
 
-#include "node/control/cli/registers_client.h"
+#include "node/control/cli/rules/registers_client.h"
 #include "node/ingest/register/offer_lookup.h"
 
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 #include "node/ingest/register/offer_lookup.h"
 
-#include "node/control/cli/registers_client.h"
+#include "node/control/cli/rules/registers_client.h"
 #include "store/model/description/document.h"
 
 struct search {

@@ -3,7 +3,7 @@
  * complete, and otherwise only reported. */
 #include "node/ingest/register/register_import.h"
 
-#include "node/control/cli/registers_client.h"
+#include "node/control/cli/rules/registers_client.h"
 #include "node/ingest/import/deletions.h"
 #include "node/ingest/register/import_run.h"
 

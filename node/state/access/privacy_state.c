@@ -2,6 +2,7 @@
 
 #include "node/state/home/state_file.h"
 #include "store/core/ledger/pins.h"
+#include "store/util/json/members.h"
 
 enum { FILE_BYTES = 4096 };
 static const char file_name[] = "privacy.json";
@@ -22,7 +23,7 @@ static bool parse(const struct fc_json_value *value, struct fc_privacy_state *ou
             out->setting = (enum fc_config_privacy)i;
     out->awaiting_sync = fc_json_as_bool(fc_json_get(value, "waiting"));
     out->rule_on = fc_json_as_bool(fc_json_get(value, "rule_on"));
-    out->last_on.version = fc_state_file_number(value, "on_version");
+    out->last_on.version = fc_json_uint_of(value, "on_version");
     read_hash(value, "on_record", &out->last_on.record);
     read_hash(value, "public_charter", &out->public_charter);
     return fc_json_get_uint(value, "on_serial", &out->last_on.serial) == FC_OK && epoch &&

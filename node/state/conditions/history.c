@@ -1,6 +1,7 @@
 #include "node/state/conditions/history.h"
 
 #include "node/state/home/state_file.h"
+#include "store/util/json/members.h"
 
 enum { FILE_BYTES = 64 * 1024 };
 static const char file_name[] = "conditions.json";
@@ -54,9 +55,9 @@ void fc_condition_history_read(const struct fc_home *home, struct fc_condition_h
         return;
     for (enum fc_condition i = 0; i < FC_CONDITION_COUNT; i++) {
         const struct fc_json_value *record = fc_json_get(file, fc_condition_info(i)->name);
-        history->records[i] = (struct fc_condition_record){fc_state_file_number(record, "since_ms"),
-                                                           fc_state_file_number(record, "due"),
-                                                           fc_state_file_number(record, "sent")};
+        history->records[i] = (struct fc_condition_record){fc_json_uint_of(record, "since_ms"),
+                                                           fc_json_uint_of(record, "due"),
+                                                           fc_json_uint_of(record, "sent")};
     }
     fc_json_free(file);
 }

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "node/state/home/state_file.h"
+#include "store/util/json/members.h"
 #include "store/util/sorted.h"
 
 enum { FILE_BYTES = 32 * 1024 * 1024 };
@@ -10,10 +11,10 @@ static const char file_name[] = "waiting-feeds.json";
 
 static enum fc_err read_feed(const struct fc_json_value *item, struct fc_waiting_feed *feed)
 {
-    feed->version = fc_version_make((uint16_t)fc_state_file_number(item, "incarnation"),
-                                    fc_state_file_number(item, "number"));
-    feed->needed_bytes = fc_state_file_number(item, "needed_bytes");
-    feed->measured_permille = fc_state_file_number(item, "measured_permille");
+    feed->version = fc_version_make((uint16_t)fc_json_uint_of(item, "incarnation"),
+                                    fc_json_uint_of(item, "number"));
+    feed->needed_bytes = fc_json_uint_of(item, "needed_bytes");
+    feed->measured_permille = fc_json_uint_of(item, "measured_permille");
     return fc_json_get_hex32(item, "participant", feed->participant.b) == FC_OK ? FC_OK : FC_E_JSON;
 }
 

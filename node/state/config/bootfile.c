@@ -284,12 +284,10 @@ static void print_charters(struct fc_json *json, struct fc_span records)
     fc_json_end(json);
 }
 
-enum fc_err fc_bootfile_print(const struct fc_bootfile *file, FILE *out)
+void fc_bootfile_json(struct fc_json *json, const struct fc_bootfile *file)
 {
-    struct fc_json *json = fc_json_create();
     struct fc_record record;
     struct fc_charter charter;
-    fc_json_object(json, NULL);
     fc_json_uint(json, "fedcat", 1);
     fc_json_hash(json, "federation", &file->federation);
     if (file->charter.len && fc_record_parse(fc_buf_span(&file->charter), &record) == FC_OK &&
@@ -320,6 +318,13 @@ enum fc_err fc_bootfile_print(const struct fc_bootfile *file, FILE *out)
     if (file->is_private) {
         fc_json_bool(json, "private", true);
     }
+}
+
+enum fc_err fc_bootfile_print(const struct fc_bootfile *file, FILE *out)
+{
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_bootfile_json(json, file);
     fc_json_end(json);
     enum fc_err err = fc_json_print(json, out, true);
     fc_json_destroy(json);

@@ -47,6 +47,8 @@ enum fc_err fc_bootfile_parse(struct fc_span bytes, struct fc_bootfile *out,
                               struct fc_error *fault);
 /* From "tcp://host:port#<node key>@<federation id>". FC_E_FORMAT, FC_E_NOMEM. */
 enum fc_err fc_bootfile_from_endpoint(const char *text, struct fc_bootfile *out);
+/* Adds the file's members to an open object. */
+void fc_bootfile_json(struct fc_json *json, const struct fc_bootfile *file);
 /* Writes the file's JSON. */
 enum fc_err fc_bootfile_print(const struct fc_bootfile *file, FILE *out);
 enum fc_err fc_bootfile_add(struct fc_bootfile *file, const struct fc_key *key,

@@ -646,7 +646,7 @@ enum fc_err fc_config_load(const struct fc_home *home, struct fc_config **config
     else if (err == FC_OK)
         err = fc_config_parse(fc_buf_span(&text), config, error);
     fc_buf_finish(&text);
-    if (err == FC_OK)
+    if (err == FC_OK && *config)
         err = resolve_paths(home, *config);
     if (err != FC_OK) {
         fc_config_free(*config);

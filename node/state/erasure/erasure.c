@@ -11,6 +11,7 @@
 #include "node/state/home/state_file.h"
 #include "store/util/append.h"
 #include "store/util/date.h"
+#include "store/util/json/members.h"
 
 enum { STATE_BYTES = 16 * 1024 };
 static const char state_file[] = "erasure.json";
@@ -22,10 +23,10 @@ enum fc_err fc_erasure_read(const struct fc_home *home, struct fc_erasure *erasu
     const enum fc_err err = fc_state_file_load(fc_home_path(home, state_file), STATE_BYTES, &value);
     if (err == FC_OK) {
         const char *problem = fc_json_get_text(value, "problem");
-        erasure->since_ms = fc_state_file_number(value, "since_ms");
-        erasure->last_pass_ms = fc_state_file_number(value, "last_pass_ms");
-        erasure->attempt_ms = fc_state_file_number(value, "attempt_ms");
-        erasure->failures = fc_state_file_number(value, "failures");
+        erasure->since_ms = fc_json_uint_of(value, "since_ms");
+        erasure->last_pass_ms = fc_json_uint_of(value, "last_pass_ms");
+        erasure->attempt_ms = fc_json_uint_of(value, "attempt_ms");
+        erasure->failures = fc_json_uint_of(value, "failures");
         snprintf(erasure->problem, sizeof erasure->problem, "%s", problem ? problem : "");
     }
     fc_json_free(value);

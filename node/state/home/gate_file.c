@@ -1,6 +1,7 @@
 #include "node/state/home/gate_file.h"
 
 #include "node/state/home/state_file.h"
+#include "store/util/json/members.h"
 
 enum { FILE_BYTES = 4096 };
 static const char file_name[] = "gate.json";
@@ -10,7 +11,7 @@ static constexpr uint64_t time_max_ms = UINT64_C(1) << 48;
 
 static uint64_t read_ms(const struct fc_json_value *file, const char *name)
 {
-    const uint64_t value_ms = fc_state_file_number(file, name);
+    const uint64_t value_ms = fc_json_uint_of(file, name);
     return value_ms <= time_max_ms ? value_ms : 0;
 }
 
@@ -19,7 +20,7 @@ bool fc_gate_file_read(const struct fc_home *home, struct fc_gate_memory *out)
     struct fc_json_value *file = nullptr;
     if (fc_state_file_load(fc_home_path(home, file_name), FILE_BYTES, &file) != FC_OK)
         return false;
-    const uint64_t confirmer = fc_state_file_number(file, "confirmer");
+    const uint64_t confirmer = fc_json_uint_of(file, "confirmer");
     *out = (struct fc_gate_memory){.wall_ms = read_ms(file, "wall_ms"),
                                    .confirmed_ms = read_ms(file, "confirmed_ms"),
                                    .known_ms = read_ms(file, "known_ms"),

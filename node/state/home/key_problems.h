@@ -6,7 +6,7 @@
 #include "node/state/home/keyfile.h"
 #include "store/core/replica/replica.h"
 
-/* Why a key cannot sign. The numeric values are sent over the control socket. */
+/* Why a key cannot sign. */
 enum fc_key_reason {
     FC_KEY_REASON_NONE,
     FC_KEY_REASON_UNREADABLE, /* the key file cannot be read */

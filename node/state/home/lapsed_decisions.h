@@ -1,7 +1,7 @@
 /* A new charter lists the governors' earlier decisions (certificates, revocations and takedowns)
- * that stay in force. A decision that it omits "lapses" (store/core/ledger/decisions/lapse.h). Governors then
- * either sign the decision again, or dismiss it so that it is no longer reported. HOME/dismissed
- * holds the hashes of those that were dismissed on this node, one on each line. */
+ * that stay in force. A decision that it omits "lapses" (store/core/ledger/decisions/lapse.h).
+ * Governors then either sign the decision again, or dismiss it so that it is no longer reported.
+ * HOME/dismissed holds the hashes of those that were dismissed on this node, one on each line. */
 #ifndef FC_NODE_STATE_HOME_LAPSED_DECISIONS_H
 #define FC_NODE_STATE_HOME_LAPSED_DECISIONS_H
 

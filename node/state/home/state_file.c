@@ -27,9 +27,3 @@ enum fc_err fc_state_file_save(char *path, struct fc_json *json, unsigned mode)
     free(path);
     return err;
 }
-
-uint64_t fc_state_file_number(const struct fc_json_value *value, const char *key)
-{
-    uint64_t number = 0;
-    return fc_json_get_uint(value, key, &number) == FC_OK ? number : 0;
-}

@@ -12,7 +12,4 @@ enum fc_err fc_state_file_load(char *path, size_t bytes_max, struct fc_json_valu
 /* Replaces the file atomically, and destroys `json`. Returns the errors of fc_file_write. */
 enum fc_err fc_state_file_save(char *path, struct fc_json *json, unsigned mode);
 
-/* Returns a member's value if it is a non-negative integer, and otherwise 0. */
-uint64_t fc_state_file_number(const struct fc_json_value *value, const char *key);
-
 #endif

@@ -1,6 +1,7 @@
 #include "node/state/home/submissions.h"
 
 #include "node/state/home/state_file.h"
+#include "store/util/json/members.h"
 
 enum { FILE_BYTES = 4096 };
 static const char file_name[] = "submitted.json";
@@ -11,8 +12,8 @@ bool fc_submissions_read(const struct fc_home *home, struct fc_submissions *out)
     if (fc_state_file_load(fc_home_path(home, file_name), FILE_BYTES, &file) != FC_OK)
         return false;
     const bool is_valid = fc_json_get_hex32(file, "participant", out->participant.b) == FC_OK;
-    out->confirmed = fc_version_make((uint16_t)fc_state_file_number(file, "incarnation"),
-                                     fc_state_file_number(file, "sequence") & FC_SEQ_MAX);
+    out->confirmed = fc_version_make((uint16_t)fc_json_uint_of(file, "incarnation"),
+                                     fc_json_uint_of(file, "sequence") & FC_SEQ_MAX);
     out->is_rolled_back = fc_json_as_bool(fc_json_get(file, "rolled_back"));
     fc_json_free(file);
     return is_valid;

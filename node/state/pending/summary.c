@@ -7,6 +7,7 @@
 #include "node/state/home/hash_folder.h"
 #include "node/state/home/state_file.h"
 #include "store/util/append.h"
+#include "store/util/json/members.h"
 
 enum { SUMMARY_BYTES = 64 * 1024 };
 static const char summary_file[] = "forwarding/summary.json";
@@ -37,7 +38,7 @@ enum fc_err fc_pending_summary_read(const struct fc_home *home, struct fc_pendin
     if (err == FC_OK && fc_json_get_uint(value, "decisions", &out->decisions) == FC_OK &&
         fc_json_get_uint(value, "oldest_ms", &out->oldest_ms) == FC_OK)
         read_destinations(fc_json_get(value, "destinations"), out);
-    out->renewals = fc_state_file_number(value, "renewals");
+    out->renewals = fc_json_uint_of(value, "renewals");
     fc_json_free(value);
     return err == FC_E_MISSING ? FC_OK : err;
 }

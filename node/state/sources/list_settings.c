@@ -1,6 +1,7 @@
 #include "node/state/sources/list_settings.h"
 
 #include "node/state/home/state_file.h"
+#include "store/util/json/members.h"
 
 static const char file_name[] = "mapping.json";
 
@@ -27,7 +28,7 @@ enum fc_err fc_list_settings_read(const struct fc_home *home, const char *source
         fc_state_file_load(fc_source_path(home, source, file_name), FILE_BYTES_MAX, &out->file);
     if (err != FC_OK)
         return err == FC_E_JSON || err == FC_E_BOUND ? FC_E_FORMAT : err;
-    const uint64_t days = fc_state_file_number(out->file, "max_age_days");
+    const uint64_t days = fc_json_uint_of(out->file, "max_age_days");
     out->settings = (struct fc_list_settings){.mapping = optional_text(out->file, "name"),
                                               .program = optional_text(out->file, "program"),
                                               .base = optional_text(out->file, "base"),

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "node/state/home/state_file.h"
+#include "store/util/json/members.h"
 #include "store/util/list.h"
 #include "store/util/os/file.h"
 #include "store/util/url.h"
@@ -209,9 +210,9 @@ static void read_restored(const struct fc_json_value *value, struct fc_source_re
 {
     restored->needs_check = value != nullptr;
     restored->resumes_itself = fc_json_as_bool(fc_json_get(value, "resumes_itself"));
-    restored->named_risks = (unsigned)(fc_state_file_number(value, "named") & FC_RISKS_ALL);
-    restored->accepted_risks = (unsigned)(fc_state_file_number(value, "accepted") & FC_RISKS_ALL);
-    restored->version = fc_state_file_number(value, "version");
+    restored->named_risks = (unsigned)(fc_json_uint_of(value, "named") & FC_RISKS_ALL);
+    restored->accepted_risks = (unsigned)(fc_json_uint_of(value, "accepted") & FC_RISKS_ALL);
+    restored->version = fc_json_uint_of(value, "version");
     (void)get_text(value, "pause_reason", restored->pause_reason, sizeof restored->pause_reason);
 }
 
@@ -314,7 +315,7 @@ static enum fc_err read_configuration(const struct fc_home *home, struct fc_sour
     read_group(value, source);
     read_restored(fc_json_get(value, "restored"), &source->restored);
     (void)get_text(value, "as", source->as, sizeof source->as);
-    source->every_ms = fc_state_file_number(value, "every_ms");
+    source->every_ms = fc_json_uint_of(value, "every_ms");
     source->paused = fc_json_as_bool(fc_json_get(value, "paused"));
     source->any_address = fc_json_as_bool(fc_json_get(value, "any_address"));
     source->publishes_marked_rows = fc_json_as_bool(fc_json_get(value, "publishes_marked_rows"));
@@ -348,17 +349,17 @@ static enum fc_err read_state(const struct fc_home *home, struct fc_source *sour
 {
     struct fc_json_value *value;
     enum fc_err err = read_json(home, source->name, "state.json", &value);
-    source->started_ms = fc_state_file_number(value, "started_ms");
-    source->ended_ms = fc_state_file_number(value, "ended_ms");
-    source->last_good_ms = fc_state_file_number(value, "good_ms");
-    source->next_ms = fc_state_file_number(value, "next_ms");
-    source->feed_version = fc_state_file_number(value, "feed_version");
-    source->failures = fc_state_file_number(value, "failures");
+    source->started_ms = fc_json_uint_of(value, "started_ms");
+    source->ended_ms = fc_json_uint_of(value, "ended_ms");
+    source->last_good_ms = fc_json_uint_of(value, "good_ms");
+    source->next_ms = fc_json_uint_of(value, "next_ms");
+    source->feed_version = fc_json_uint_of(value, "feed_version");
+    source->failures = fc_json_uint_of(value, "failures");
     char exposed_key[FC_URL_BYTES];
     (void)get_text(value, "text", source->text, sizeof source->text);
     fc_url_key_scrub_text(fc_source_exposed_key(source, exposed_key), source->text);
     source->outcome = parse_outcome(fc_json_get_text(value, "end"));
-#define GET_COUNT(id, name) source->counts.id = fc_state_file_number(value, name);
+#define GET_COUNT(id, name) source->counts.id = fc_json_uint_of(value, name);
     FC_SOURCE_COUNT_TABLE(GET_COUNT)
 #undef GET_COUNT
     fc_json_free(value);

@@ -7,6 +7,7 @@
 #include "node/os/metrics.h"
 #include "node/state/home/state_file.h"
 #include "store/util/append.h"
+#include "store/util/json/members.h"
 
 enum { FILE_BYTES = 256 * 1024, REFUSALS_PRINTED = 5 };
 static const char file_name[] = "sparql.json";
@@ -73,17 +74,11 @@ static struct fc_json_value *load_status(const struct fc_home *home)
     return err == FC_OK ? value : nullptr;
 }
 
-static const char *text_or_empty(const struct fc_json_value *value, const char *key)
-{
-    const char *found = fc_json_get_text(value, key);
-    return found ? found : "";
-}
-
 enum fc_err fc_sparql_status_is_failing(const struct fc_home *home, bool *is_failing)
 {
     struct fc_json_value *status;
     const enum fc_err err = fc_state_file_load(fc_home_path(home, file_name), FILE_BYTES, &status);
-    *is_failing = err == FC_OK && text_or_empty(status, "error")[0];
+    *is_failing = err == FC_OK && fc_json_text_of(status, "error")[0];
     fc_json_free(status);
     return err == FC_E_MISSING ? FC_OK : err;
 }
@@ -94,29 +89,29 @@ void fc_sparql_status_print(const struct fc_home *home)
     if (!value)
         return;
     const struct fc_json_value *refusals = fc_json_get(value, "refusals");
-    const uint64_t percent = fc_state_file_number(value, "percent");
-    const uint64_t refused = fc_state_file_number(value, "refused");
+    const uint64_t percent = fc_json_uint_of(value, "percent");
+    const uint64_t refused = fc_json_uint_of(value, "refused");
 
-    printf("sparql      %s", text_or_empty(value, "state"));
-    if (text_or_empty(value, "error")[0])
-        printf(": %s", text_or_empty(value, "error"));
-    else if (text_or_empty(value, "withheld")[0] && percent < 100)
+    printf("sparql      %s", fc_json_text_of(value, "state"));
+    if (fc_json_text_of(value, "error")[0])
+        printf(": %s", fc_json_text_of(value, "error"));
+    else if (fc_json_text_of(value, "withheld")[0] && percent < 100)
         printf(": %s; the store may still hold entries, %" PRIu64 "%% done",
-               text_or_empty(value, "withheld"), percent);
-    else if (text_or_empty(value, "withheld")[0])
+               fc_json_text_of(value, "withheld"), percent);
+    else if (fc_json_text_of(value, "withheld")[0])
         printf(": %s; to send entries anyway, set sparql.allow_private",
-               text_or_empty(value, "withheld"));
+               fc_json_text_of(value, "withheld"));
     else if (percent < 100)
         printf(", %" PRIu64 "%% done", percent);
     else
-        printf("; graphs: %" PRIu64, fc_state_file_number(value, "graphs"));
+        printf("; graphs: %" PRIu64, fc_json_uint_of(value, "graphs"));
     if (refused > 0)
         printf("; entries refused: %" PRIu64, refused);
     printf("\n");
 
     for (size_t i = 0; i < fc_json_count(refusals) && i < REFUSALS_PRINTED; i++)
-        printf("            %s: %s\n", text_or_empty(fc_json_at(refusals, i), "key"),
-               text_or_empty(fc_json_at(refusals, i), "reason"));
+        printf("            %s: %s\n", fc_json_text_of(fc_json_at(refusals, i), "key"),
+               fc_json_text_of(fc_json_at(refusals, i), "reason"));
     fc_json_free(value);
 }
 
@@ -136,21 +131,20 @@ void fc_sparql_status_metrics(const struct fc_home *home, struct fc_buf *out)
     if (!value)
         return;
     fc_metric(out, "fedcat_sparql_in_step", "gauge", "1 if the triple store has caught up.",
-              strcmp(text_or_empty(value, "state"), "in step") == 0);
+              strcmp(fc_json_text_of(value, "state"), "in step") == 0);
     fc_metric(out, "fedcat_sparql_failing", "gauge",
               "1 if the last attempt to use the store failed.",
-              text_or_empty(value, "error")[0] != 0);
+              fc_json_text_of(value, "error")[0] != 0);
     fc_metric(out, "fedcat_sparql_withheld", "gauge",
               "1 if entries are withheld for lack of consent.",
-              text_or_empty(value, "withheld")[0] != 0);
+              fc_json_text_of(value, "withheld")[0] != 0);
     fc_metric(out, "fedcat_sparql_graphs", "gauge",
-              "Entries that are up to date in the triple store.",
-              fc_state_file_number(value, "graphs"));
+              "Entries that are up to date in the triple store.", fc_json_uint_of(value, "graphs"));
     fc_metric(out, "fedcat_sparql_refused_entries", "gauge",
-              "Entries that the triple store refuses.", fc_state_file_number(value, "refused"));
+              "Entries that the triple store refuses.", fc_json_uint_of(value, "refused"));
     fc_metric(out, "fedcat_sparql_graphs_written_total", "counter",
-              "Entries' graphs replaced or dropped.", fc_state_file_number(value, "written"));
+              "Entries' graphs replaced or dropped.", fc_json_uint_of(value, "written"));
     fc_metric(out, "fedcat_sparql_failures_total", "counter",
-              "Failed attempts to use the triple store.", fc_state_file_number(value, "failures"));
+              "Failed attempts to use the triple store.", fc_json_uint_of(value, "failures"));
     fc_json_free(value);
 }

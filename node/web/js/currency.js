@@ -1,4 +1,4 @@
-/* The currency in which monthly costs are shown. The node converts and words them (node/http/rows/price_rows.c). */
+/* The currency in which monthly costs are shown. The node converts and words them (node/control/rows/price_rows.c). */
 import { h } from "./dom.js";
 import { t } from "./i18n.js";
 /** @import { Content, Hit, SearchPage } from "../types.js" */

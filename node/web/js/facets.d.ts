@@ -1,4 +1,4 @@
-/* The types of js/facets.js, which the node writes (node/http/i18n/page_tables.c). Only tsc reads this file. */
+/* The types of js/facets.js, which the node writes (node/http/page/page_tables.c). Only tsc reads this file. */
 export const facets: string[];
 /** The groups of filters in their order, and the results that each applies to. */
 export const filterGroups: Map<string, { scope: "any" | "service" | "data"; isRare: boolean }>;

@@ -1,4 +1,4 @@
-/* Decides where each group of filters is shown, as node/http/html/filter_groups.c does. */
+/* Decides where each group of filters is shown, as node/http/html/search/filter_groups.c does. */
 import { attributes, filterGroups } from "./facets.js";
 /** @import { SearchPage } from "../types.js" */
 

@@ -1,4 +1,4 @@
-/* The columns of the table of machines, and the control that adds some. node/http/rows/machine_columns.c has the same. */
+/* The columns of the table of machines, and the control that adds some. node/control/rows/machine_columns.c has the same. */
 import { h } from "./dom.js";
 import { attributes, machineColumns } from "./facets.js";
 import { t } from "./i18n.js";

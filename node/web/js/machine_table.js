@@ -1,4 +1,4 @@
-/* Search results as a dense table of machines. The node words each line (node/http/rows/machine_line.c). */
+/* Search results as a dense table of machines. The node words each line (node/control/rows/machine_line.c). */
 import { entryLink } from "./api.js";
 import { compareButton } from "./comparing.js";
 import { withCurrency } from "./currency.js";

@@ -1,5 +1,5 @@
 /* Lays out an entry's rows. A row is one labelled piece of information, such as the price, and its items are its
- * values. The node decides which rows there are, and their words (node/http/rows). A Fact is a row that has been
+ * values. The node decides which rows there are, and their words (node/control/rows). A Fact is a row that has been
  * laid out: a pair of its name and its content.
  *
  * In this file a certificate is a certification of an offer, such as ISO 27001. Only such items have a `standing`,

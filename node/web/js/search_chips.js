@@ -1,4 +1,4 @@
-/* The parts of a search as chips, as node/http/html/search_chips.c shows them. The node has worded their labels. */
+/* The parts of a search as chips, as node/http/html/search/chips.c shows them. The node has worded their labels. */
 import { h, icon } from "./dom.js";
 import { t } from "./i18n.js";
 /** @import { Content, Interpreted, SearchPart } from "../types.js" */

@@ -1,4 +1,4 @@
-/* The offers that state nothing about a filter's fact, as node/http/html/search_unjudged.c shows them. */
+/* The offers that state nothing about a filter's fact, as node/http/html/search/unjudged.c shows them. */
 import { h } from "./dom.js";
 import { known, t } from "./i18n.js";
 /** @import { Content, SearchPage } from "../types.js" */

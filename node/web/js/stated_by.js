@@ -1,4 +1,4 @@
-/* Whose statement a fact is, for what only the script shows. It is the twin of node/http/i18n/stated_by.c. */
+/* Whose statement a fact is, for what only the script shows. It is the twin of node/control/i18n/stated_by.c. */
 import { t } from "./i18n.js";
 /** @import { Hit } from "../types.js" */
 

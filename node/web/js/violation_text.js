@@ -1,5 +1,5 @@
 /* Words a violation of a rule in the reader's language, from its code and parameters.
- * node/http/i18n/violation.c does the same for server-rendered pages. */
+ * node/control/i18n/violation.c does the same for server-rendered pages. */
 import { t } from "./i18n.js";
 /** @import { Violation } from "../types.js" */
 

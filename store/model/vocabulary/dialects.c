@@ -1,5 +1,5 @@
 /* Dialects are formats that are recognised by the shape of a document
- * (store/model/description/common/subject.c), and not by a namespace. A dialect's table applies only to
+ * (store/model/description/subject.c), and not by a namespace. A dialect's table applies only to
  * documents in that format.
  *
  * Each row gives a meaning (terms.h), and then the names that have this meaning, separated by

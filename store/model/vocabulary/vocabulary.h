@@ -44,7 +44,7 @@ struct fc_property_meaning fc_vocabulary_property(const struct fc_stmt_name *nam
  *
  * Never add a class to the tables. The result decides which of the governors' rules apply to an
  * entry, and all releases must agree on that. New classes belong in
- * store/model/description/common/subject.c. */
+ * store/model/description/subject.c. */
 enum fc_term_class fc_vocabulary_class(const struct fc_stmt_name *name);
 
 /* Like fc_vocabulary_property, but looks in the table of `dialect` first. */

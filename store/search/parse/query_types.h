@@ -167,6 +167,7 @@ struct fc_query {
     X(RATES, "rates")                                                                              \
     X(NO_RATE, "no_rate")                                                                          \
     X(PRICE_UNIT, "price_unit")                                                                    \
+    X(SENTENCE, "sentence")                                                                        \
     X(UNKNOWN, "unknown")                                                                          \
     X(BLANK, "blank") X(APART, "apart") X(OR, "or") X(EMPTY, "empty") X(ENCODING, "encoding")
 #define FC_QUERY_NOTE_ENUM(id, name) FC_QUERY_NOTE_##id,

@@ -49,19 +49,6 @@ static size_t first_value_bytes(struct fc_span card)
     return end ? (size_t)(end - card.data) + 1 : 0;
 }
 
-size_t fc_card_copy(struct fc_span card, uint8_t *out, size_t capacity)
-{
-    size_t len = 0;
-    for (size_t bytes = first_value_bytes(card); bytes > 0; bytes = first_value_bytes(card)) {
-        if (bytes <= capacity - len) {
-            memcpy(out + len, card.data, bytes);
-            len += bytes;
-        }
-        card = fc_span(card.data + bytes, card.len - bytes);
-    }
-    return len;
-}
-
 const char *fc_card_first(struct fc_span card, enum fc_card_field field)
 {
     return fc_card_next(&card, field);

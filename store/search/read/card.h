@@ -23,10 +23,6 @@ enum fc_card_field {
 /* Writes a document's card, unless `out` is NULL, and returns its size in bytes. */
 size_t fc_card_pack(const struct fc_document *document, uint8_t *out);
 
-/* Copies a card to `out`, leaving out any value that does not fit in `capacity` bytes. Returns the
- * size of the copy. */
-size_t fc_card_copy(struct fc_span card, uint8_t *out, size_t capacity);
-
 /* Returns the field's first value, or NULL. */
 const char *fc_card_first(struct fc_span card, enum fc_card_field field);
 

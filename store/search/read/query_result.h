@@ -151,7 +151,7 @@ struct fc_query_also {
     const char *language; /* ISO 639-1 of `word`; "" for a spelling correction */
 };
 
-/* What a search could not do within its limits. The control protocol carries these bits. */
+/* What a search could not do within its limits. */
 enum fc_query_caveat {
     FC_QUERY_INEXACT_COUNTS = 1, /* of facets, attributes and suggested filters */
     FC_QUERY_SHORT_PAGE = 2,     /* checking phrases took too long to fill it; `next` goes on */

@@ -209,6 +209,17 @@ error_t fc_options_read(struct fc_options *options, int argc, char **argv)
     return error;
 }
 
+void fc_options_print_help(const struct fc_options *options, const char *program)
+{
+    struct argp_option *list = calloc(count_rows(options->own) + 1, sizeof *list);
+    if (list)
+        append_argp_options(options->own, OWN_KEY_BASE, list);
+    const struct argp argp = {.options = list, .args_doc = options->args, .doc = options->doc};
+    argp_help(&argp, stdout, ARGP_HELP_SHORT_USAGE | ARGP_HELP_LONG | ARGP_HELP_DOC,
+              (char *)(uintptr_t)program);
+    free(list);
+}
+
 void fc_option_once(const struct fc_option *option, const char *arg, struct argp_state *state)
 {
     const char **value = (void *)((char *)state->input + option->place);

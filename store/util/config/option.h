@@ -81,4 +81,7 @@ struct fc_options {
  * --help exit the process, as in argp. */
 error_t fc_options_read(struct fc_options *options, int argc, char **argv);
 
+/* Prints the usage, the text and the own options, as --help does. */
+void fc_options_print_help(const struct fc_options *options, const char *program);
+
 #endif

@@ -5,9 +5,6 @@
 #include "store/util/json/parser.h"
 #include "store/util/json/view.h"
 
-/* Reads any value, also a text or a number alone; of a name that is there twice, the last one
- * counts. FC_E_JSON, FC_E_NOMEM. */
-enum fc_err fc_json_load(struct fc_span bytes, struct fc_json_value **value);
 /* Appends a value on one line without spaces. FC_E_JSON when the bytes are none; FC_E_NOMEM. */
 enum fc_err fc_json_compact(struct fc_span bytes, struct fc_buf *out);
 /* The same over many lines, for people. */

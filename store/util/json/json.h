@@ -36,6 +36,9 @@ void fc_json_embed(struct fc_json *json, const char *key, struct fc_span bytes);
 /* Bytes that fc_json_write or fc_json_dump made, as they are. */
 void fc_json_made(struct fc_json *json, const char *key, struct fc_span bytes);
 
+/* Records a failure of the caller's, such as a lack of memory. */
+void fc_json_fail(struct fc_json *json);
+
 /* For hot paths: the buffer of the open object, which must have a member already. The caller
  * appends further members, each with the comma before it. NULL after a failure. */
 struct fc_buf *fc_json_members(struct fc_json *json);
@@ -57,6 +60,9 @@ struct fc_json_value; /* opaque; children belong to the value that was parsed */
  * not NULL; FC_E_NOMEM. */
 enum fc_err fc_json_parse(struct fc_span bytes, struct fc_json_value **value,
                           struct fc_error *fault);
+/* Reads any value, also a text or a number alone; of a name that is there twice, the last one
+ * counts. FC_E_JSON, FC_E_NOMEM. */
+enum fc_err fc_json_load(struct fc_span bytes, struct fc_json_value **value);
 void fc_json_free(struct fc_json_value *value); /* NULL is fine */
 /* NULL when `value` is no object or has no such member. */
 const struct fc_json_value *fc_json_get(const struct fc_json_value *value, const char *key);

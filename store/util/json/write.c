@@ -97,6 +97,13 @@ void fc_json_end(struct fc_json *json)
     }
 }
 
+void fc_json_fail(struct fc_json *json)
+{
+    if (json) {
+        json->failed = true;
+    }
+}
+
 struct fc_buf *fc_json_members(struct fc_json *json)
 {
     if (!json) {

@@ -17,7 +17,8 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "node/control/rpc/search/search_request.h"
+#include "node/control/cli/answer.h"
+#include "node/control/rpc/search/arguments.h"
 #include "node/control/rpc/write_request.h"
 #include "store/util/crypto.h"
 #include "store/util/pack.h"
@@ -95,14 +96,15 @@ static bool same(void)
 static bool searchable(void)
 {
     struct fc_buf arguments = {};
-    struct fc_unpack in;
-    const struct fc_search_request request = {
+    struct fc_json_value *answer;
+    const struct fc_search_arguments request = {
         .text = fc_span_str("provider"), .limit = 1, .demands_all_words = true};
-    fc_search_request_pack(&request, &arguments);
-    if (fc_client_call(all.fed.b.client, FC_VERB_SEARCH, &arguments, &in) != FC_OK)
+    fc_search_arguments_pack(&request, &arguments);
+    if (fc_client_answer(all.fed.b.client, FC_VERB_SEARCH, &arguments, &answer) != FC_OK)
         return false;
-    fc_unpack_array(&in, FC_SEARCH_RESPONSE_FIELDS, FC_SEARCH_RESPONSE_FIELDS);
-    return fc_unpack_uint(&in, UINT64_MAX) == all.offers;
+    const uint64_t total = fc_json_uint_of(answer, "total");
+    fc_json_free(answer);
+    return total == all.offers;
 }
 
 static double until(bool (*reached)(void), double start, const char *what)

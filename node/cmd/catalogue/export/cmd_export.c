@@ -327,9 +327,13 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     struct export export = {.cli = cli, .input = &input};
     struct fc_output_file file;
     static char room[256 * 1024]; /* else the kernel is called for every page */
-    enum fc_exit status = fc_client_begin(cli, argc, argv, &input, &export.client);
+    enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
+    if (status == FC_EXIT_OK && (input.is_sheet || input.dcat == FC_DCAT_TURTLE))
+        status = fc_cli_check_data_output(cli, input.out);
     if (status != FC_EXIT_OK)
         return status;
+    if (fc_client_open(cli, &export.client) != FC_OK)
+        return cli->status;
     const char *path = input.out ? input.out : "-";
     enum fc_err err = fc_output_open(cli, path, input.restricted ? 0600 : 0644, &file);
     if (err == FC_OK) {
@@ -348,7 +352,9 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         status = fc_cli_fail(cli, err, "%s", path);
     fc_export_line_destroy(export.line);
     fc_client_close(export.client);
-    return status;
+    if (input.directory)
+        return fc_cli_done(cli, status, "directory", input.directory);
+    return fc_cli_wrote(cli, status, path);
 }
 
 const struct fc_command fc_command_export = {
@@ -365,6 +371,7 @@ const struct fc_command fc_command_export = {
             "Restricted offers are exported only with --restricted, which needs the participant's "
             "reading key.",
     .example = "fedcat export --out catalogue.ndjson",
+    .writes_json = true,
     .options = options,
     .check = check,
     .run = run,

@@ -7,6 +7,7 @@
 #include "node/cmd/catalogue/export/export_pipeline.h"
 #include "node/cmd/catalogue/ingest/unknown_contexts.h"
 #include "node/control/cli/client.h"
+#include "node/control/cli/client_status.h"
 #include "node/control/render/show.h"
 #include "node/control/rpc/feed_times.h"
 #include "node/formats/dcat_ap/described.h"
@@ -441,14 +442,14 @@ static enum fc_err name_operator(struct fc_client *client, const struct fc_hash 
 
 static enum fc_err make_head(struct work *work, struct head *head)
 {
-    struct fc_message_status status;
+    struct fc_client_status status;
     char federation[65], node[65];
     enum fc_err err = fc_client_status(work->client, &status);
     if (err != FC_OK)
         return err;
     const char *base = work->options->base;
-    int len = (int)status.charter_name.len;
-    const char *name = (const char *)status.charter_name.data;
+    int len = (int)strlen(status.charter_name);
+    const char *name = status.charter_name;
     struct fc_hash operator_id = status.operator_id;
     fc_hex(status.federation.b, 32, federation);
     fc_dcat_origin(&status.federation, head->federation);

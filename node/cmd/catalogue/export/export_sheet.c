@@ -161,6 +161,8 @@ enum fc_exit fc_export_template(struct fc_cli *cli, const char *path, const char
         fc_cli_warn(cli, "%s: the template's name must end in .csv or .xlsx", path);
         return FC_EXIT_USAGE;
     }
+    if (fc_cli_check_data_output(cli, path) != FC_EXIT_OK)
+        return FC_EXIT_USAGE;
 
     enum fc_err err = fc_sheet_template(format, language, &bytes);
     if (err != FC_OK) {

@@ -46,7 +46,7 @@ static enum fc_exit update_mark(struct fc_cli *cli, enum fc_mark which,
 
 enum fc_exit fc_groups_before_recovery(struct fc_cli *cli, struct fc_client *client,
                                        const struct fc_hash *participant, bool peers_answered,
-                                       struct fc_span key_report)
+                                       const struct fc_json_value *key_report)
 {
     const struct fc_restricted_id index = fc_group_index_id();
     if (!has_entry(client, participant, index.text))

@@ -9,11 +9,11 @@
 /* Call this before the new feed key can sign. It suspends restricted publishing if the feed's last
  * versions may have been lost, since one of them may have removed a member from a group. That is
  * assumed if the peers did not answer, or if the old key has signed more versions than this node
- * holds. `key_report`, from fc_key_report_fetch, shows the latter. */
+ * holds. `key_report`, the answer to KEY_PROBLEMS, shows the latter. */
 [[nodiscard]] enum fc_exit fc_groups_before_recovery(struct fc_cli *cli, struct fc_client *client,
                                                      const struct fc_hash *participant,
                                                      bool peers_answered,
-                                                     struct fc_span key_report);
+                                                     const struct fc_json_value *key_report);
 
 /* Withdraws a stolen reading key, so that nobody encrypts to it. `key` is the new feed key. */
 [[nodiscard]] enum fc_exit fc_groups_withdraw_key(struct fc_cli *cli, struct fc_client *client,

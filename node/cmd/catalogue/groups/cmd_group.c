@@ -113,7 +113,7 @@ static enum fc_exit report_change(struct fc_cli *cli, struct fc_publisher *publi
     const char *name = input->arguments[0];
     if (input->verb == DELETE) {
         fc_cli_note(cli, "deleted the group %s", name);
-        return FC_EXIT_OK;
+        return fc_cli_done(cli, FC_EXIT_OK, "deleted", name);
     }
     if (input->verb == REMOVE) {
         fc_cli_note(cli, "a former member can still read the offers that the group has now, but "
@@ -188,7 +188,7 @@ static enum fc_exit confirm_member(struct fc_cli *cli, struct fc_publisher *publ
         fc_cli_note(cli, "participant %.12s%s reads the groups that it is in with the key %s",
                     fc_hex_of(&member), fc_client_name(publisher->client, &member).text,
                     fc_hex_of(&audience.reading_key));
-    return status;
+    return fc_cli_done(cli, status, "confirmed", fc_hex_of(&member));
 }
 
 /* Lists the groups' members and lets restricted publishing resume. Fails if they cannot be listed,
@@ -229,7 +229,7 @@ static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *ctx)
     struct fc_publisher publisher;
     struct fc_hash provider;
     if (input->all)
-        return confirm_all(cli, client);
+        return fc_cli_done(cli, confirm_all(cli, client), "confirmed", "all");
 
     const bool needs_no_signature = input->verb == LIST || input->verb == SHOW ||
                                     (input->verb == CONFIRM && !confirms_member(input));
@@ -238,7 +238,8 @@ static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *ctx)
         if (status != FC_EXIT_OK)
             return status;
         if (input->verb == CONFIRM)
-            return confirm_groups(cli, client, &provider);
+            return fc_cli_done(cli, confirm_groups(cli, client, &provider), "confirmed",
+                               fc_hex_of(&provider));
         if (input->verb == LIST)
             return fc_group_report_list(cli, client, &provider);
         return fc_group_report_show(cli, client, &provider, input->arguments[0], true);
@@ -249,7 +250,8 @@ static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *ctx)
         return cli->status;
     enum fc_exit status;
     if (input->verb == REFRESH)
-        status = refresh(cli, &publisher);
+        status = fc_cli_done(cli, refresh(cli, &publisher), "refreshed",
+                             fc_hex_of(&publisher.participant));
     else if (input->verb == CONFIRM)
         status = confirm_member(cli, &publisher, input);
     else
@@ -258,11 +260,22 @@ static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *ctx)
     return status;
 }
 
+static const struct fc_subcommand subcommands[] = {
+    {"new NAME [MEMBER...]", "Create a group", "as key force"},
+    {"add NAME MEMBER...", "Add members to a group", "as key force"},
+    {"remove NAME MEMBER...", "Remove members, who keep what they could read", "as key force"},
+    {"list", "List the groups", "as key"},
+    {"show NAME", "List a group's members and offers", "as key"},
+    {"delete NAME", "Delete a group", "as key force"},
+    {"refresh", "Apply changes of membership and of reading keys now", "as key force"},
+    {"confirm [MEMBER]",
+     "Resume restricted publishing after a recovery, or confirm a member's keys",
+     "as key force all reading-key"},
+    {0}};
+
 const struct fc_command fc_command_group = {
     .name = "group",
-    .args =
-        "new NAME [MEMBER...] | add NAME MEMBER... | remove NAME MEMBER... | list | show NAME | "
-        "delete NAME | refresh | confirm [MEMBER]",
+    .subcommands = subcommands,
     .summary = "Manage the groups that can read your restricted offers",
     .help = "A MEMBER is a participant's name, id or id prefix. A member can read the group's "
             "offers as soon as it has a reading key. A group has at most 4,096 members. The "

@@ -191,7 +191,8 @@ static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *ctx)
     if (is_verb(input, "new"))
         return run_new(cli, client, input);
     if (is_verb(input, "import"))
-        return fc_reading_key_import(cli, client, input->argument);
+        return fc_cli_done(cli, fc_reading_key_import(cli, client, input->argument), "imported",
+                           input->argument);
 
     bool for_one_participant = is_verb(input, "export") || input->key.as || input->key.key_file;
     enum fc_exit status = FC_EXIT_OK;
@@ -200,7 +201,8 @@ static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *ctx)
     if (status != FC_EXIT_OK)
         return status;
     if (is_verb(input, "export"))
-        return fc_reading_key_export(cli, client, &participant, input->argument);
+        return fc_cli_wrote(cli, fc_reading_key_export(cli, client, &participant, input->argument),
+                            input->argument);
 
     enum fc_err err =
         fc_reading_keys_load(&cli->home, for_one_participant ? &participant : nullptr, &keys);
@@ -209,14 +211,24 @@ static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *ctx)
     if (is_verb(input, "list"))
         status = run_list(cli, client, &keys);
     else
-        status = run_delete(cli, client, input, &keys);
+        status =
+            fc_cli_done(cli, run_delete(cli, client, input, &keys), "deleted", input->argument);
     fc_reading_keys_finish(&keys);
     return status;
 }
 
+static const struct fc_subcommand subcommands[] = {
+    {"new", "Create a reading key, and publish its public half",
+     "as key force replace discard-groups"},
+    {"list", "List the reading keys on this node", "as key"},
+    {"export FILE", "Write a copy of the reading key", "as key"},
+    {"import FILE|DIR", "Add reading keys from a file or a folder", ""},
+    {"delete KEY", "Delete a reading key from this node", "as key force"},
+    {0}};
+
 const struct fc_command fc_command_reading_key = {
     .name = "reading-key",
-    .args = "new | list | export FILE | import FILE|DIR | delete KEY",
+    .subcommands = subcommands,
     .summary = "Manage the keys that open restricted offers",
     .help = "`new` creates a participant's reading key and publishes its public half, so that "
             "providers can encrypt offers for the participant.\n\n"

@@ -20,8 +20,7 @@
 enum fc_err fc_group_report_members(struct fc_cli *cli, struct fc_client *client,
                                     const struct fc_hash *provider);
 
-/* Asks the node for the providers whose groups it cannot keep up to date, and adds them to `json`,
- * or prints them if that is NULL. */
-void fc_group_report_status(struct fc_client *client, struct fc_json *json);
+/* Prints the providers whose groups the node cannot keep up to date. */
+void fc_group_report_status(struct fc_client *client);
 
 #endif

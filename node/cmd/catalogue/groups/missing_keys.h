@@ -6,8 +6,8 @@
 #include "node/control/cli/client.h"
 #include "node/control/rpc/key_gaps.h"
 
-/* Prints the gaps for `fedcat status`, or adds the member `key_gaps` if `json` is not NULL. */
-void fc_gap_report_status(struct fc_client *client, struct fc_json *json);
+/* Prints the gaps for `fedcat status`. */
+void fc_gap_report_status(struct fc_client *client);
 
 /* Prints a warning on standard error for each gap whose kind lies between `first` and `last`,
  * inclusive, in the order of enum fc_key_gap. */

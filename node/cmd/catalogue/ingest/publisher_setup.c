@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "node/control/cli/client_status.h"
 #include "node/control/cli/confirmation.h"
 #include "node/control/cli/passphrase.h"
 #include "node/control/render/show.h"
@@ -307,10 +308,9 @@ static enum fc_err open_local_signer(struct fc_cli *cli, struct fc_publisher *pu
  * has accepted so far (`arrivals`). */
 static void read_status(struct fc_publisher *publisher)
 {
-    struct fc_message_status status;
+    struct fc_client_status status;
     if (fc_client_status(publisher->client, &status) == FC_OK) {
-        publisher->refused =
-            status.health.membership != FC_MEMBERSHIP_MEMBER || fc_show_refused(&status);
+        publisher->refused = status.membership != FC_MEMBERSHIP_MEMBER || status.is_refused;
         publisher->arrivals = status.arrivals;
     }
 }

@@ -2,7 +2,7 @@
 
 #include <inttypes.h>
 
-#include "node/control/cli/rules_client.h"
+#include "node/control/cli/rules/rules_client.h"
 #include "node/formats/dcat_import/split.h"
 #include "node/ingest/crawl/newest.h"
 #include "node/ingest/publish/existing_entries.h"

@@ -207,7 +207,8 @@ static enum fc_exit run_subcommand(struct fc_cli *cli, struct fc_client *client,
         const enum fc_exit status = fc_provider_find(cli, client, &input->key, &participant);
         if (status != FC_EXIT_OK)
             return status;
-        return fc_register_run_list(cli, client, &participant, input->out);
+        return fc_cli_wrote(cli, fc_register_run_list(cli, client, &participant, input->out),
+                            input->out);
     }
     struct fc_publisher_options key = input->key;
     key.signs_nothing = input->dry_run;
@@ -220,9 +221,17 @@ static enum fc_exit run_subcommand(struct fc_cli *cli, struct fc_client *client,
     return status;
 }
 
+static const struct fc_subcommand subcommands[] = {
+    {"import SHEET", "Publish the rows of a sheet",
+     "as key force scheme complete max-delete dates encoding map dry-run for public"},
+    {"withdraw KEY...", "Withdraw rows", "as key force"},
+    {"accept KEY...", "Make rows cover their offers as these are now", "as key force"},
+    {"list", "List the published rows", "as key out"},
+    {0}};
+
 const struct fc_command fc_command_register = {
     .name = "register",
-    .args = "import SHEET | withdraw KEY... | accept KEY... | list",
+    .subcommands = subcommands,
     .summary = "Publish a register of the certificates that others hold",
     .help =
         "A SHEET is a CSV, XLSX or ODS file with the columns holder, scheme and status. It may "

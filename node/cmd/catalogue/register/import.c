@@ -3,7 +3,7 @@
 
 #include "node/cmd/catalogue/register/internal.h"
 #include "node/control/cli/faults.h"
-#include "node/control/cli/rules_client.h"
+#include "node/control/cli/rules/rules_client.h"
 #include "node/formats/lists/mapped_list.h"
 #include "node/formats/lists/mappings.h"
 #include "node/formats/lists/response.h"

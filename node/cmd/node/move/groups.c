@@ -12,6 +12,7 @@
 
 #include "node/cmd/catalogue/groups/key_export.h"
 #include "node/cmd/catalogue/groups/provider.h"
+#include "node/control/cli/answer.h"
 #include "node/control/cli/client_restricted.h"
 #include "node/control/rpc/groups/group_members.h"
 #include "node/state/home/marks.h"
@@ -144,23 +145,24 @@ struct old_groups {
 static enum fc_err list_groups(const struct fc_copy *copy, struct old_groups *groups)
 {
     struct fc_buf arguments = {};
-    struct fc_unpack in;
+    struct fc_json_value *answer;
     fc_pack_array(&arguments, 1);
     fc_message_put_hash(&arguments, &copy->mover->old_id);
-    const enum fc_err err =
-        fc_client_call(copy->move->origin.client, FC_VERB_GROUPS, &arguments, &in);
-    if (err != FC_OK)
-        return err;
-    fc_unpack_array(&in, 1, 1);
-    for (uint32_t left = fc_unpack_array(&in, 0, UINT16_MAX); left > 0; left--) {
-        const struct fc_span name = fc_unpack_str(&in, FC_RESTRICTED_NAME_BYTES_MAX);
-        if (in.err != FC_OK || !fc_list_room_of(groups->list, groups->count))
-            return in.err != FC_OK ? in.err : FC_E_NOMEM;
+    enum fc_err err =
+        fc_client_answer(copy->move->origin.client, FC_VERB_GROUPS, &arguments, &answer);
+    const struct fc_json_value *names = fc_json_get(answer, "groups");
+    for (size_t i = 0; i < fc_json_count(names); i++) {
+        if (!fc_list_room_of(groups->list, groups->count)) {
+            err = FC_E_NOMEM;
+            break;
+        }
         struct old_group *group = &groups->list[groups->count++];
         *group = (struct old_group){};
-        memcpy(group->name, name.data, name.len);
+        (void)snprintf(group->name, sizeof group->name, "%s",
+                       fc_json_as_text(fc_json_at(names, i)));
     }
-    return fc_unpack_end(&in);
+    fc_json_free(answer);
+    return err;
 }
 
 static enum fc_err count_stored(void *ctx, const struct fc_message_entry *entry)
@@ -219,24 +221,19 @@ static enum fc_err list_members(const struct fc_copy *copy, const char *group, s
 {
     struct fc_client *client = copy->move->origin.client;
     struct fc_buf arguments = {};
-    struct fc_unpack in;
-    uint64_t key_count;
+    struct fc_json_value *answer;
     fc_group_members_pack_request(&copy->mover->old_id, fc_span_str(group), &arguments);
-    enum fc_err err = fc_client_call(client, FC_VERB_GROUP, &arguments, &in);
-    if (err != FC_OK)
-        return err;
-
-    struct fc_buf answer = fc_client_swap_answer(client, (struct fc_buf){}); /* `in` reads it */
-    for (uint32_t left = fc_group_members_begin(&in, &key_count); left > 0 && err == FC_OK;
-         left--) {
-        const struct fc_group_member member = fc_group_members_next(&in);
-        struct fc_restricted_member listed = {.participant = member.id};
-        err = in.err;
-        if (err == FC_OK && member.state == FC_READER_READS)
-            err = fc_provider_fetch_reading_key(client, &member.id, &listed.reading_key);
+    enum fc_err err = fc_client_answer(client, FC_VERB_GROUP, &arguments, &answer);
+    const struct fc_json_value *members = fc_json_get(answer, "members");
+    for (size_t i = 0; i < fc_json_count(members) && err == FC_OK; i++) {
+        const struct fc_json_value *member = fc_json_at(members, i);
+        struct fc_restricted_member listed = {.participant =
+                                                  fc_json_hash_of(member, "participant")};
+        if (fc_group_member_is(member, FC_READER_READS))
+            err = fc_provider_fetch_reading_key(client, &listed.participant, &listed.reading_key);
         fc_buf_append(out, &listed, sizeof listed);
     }
-    fc_buf_finish(&answer);
+    fc_json_free(answer);
     if (err != FC_OK)
         return err;
     return fc_buf_check(out);

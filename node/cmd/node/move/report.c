@@ -6,7 +6,7 @@
 
 #include "node/cmd/node/recovery/backup_sources.h"
 #include "node/cmd/node/setup/next_steps.h"
-#include "node/control/cli/issuers_client.h"
+#include "node/control/cli/rules/issuers_client.h"
 #include "node/governance/governance.h"
 #include "node/os/terminal.h"
 #include "node/state/home/keyfile.h"

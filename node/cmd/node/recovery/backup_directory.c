@@ -12,6 +12,7 @@
 #include "store/index/postings/observer.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "store/maintenance/repair_steps.h"
+#include "store/util/json/members.h"
 #include "store/util/os/directory.h"
 #include "store/util/os/entropy.h"
 #include "store/util/os/file.h"
@@ -78,8 +79,8 @@ enum fc_backup_state fc_backup_state(const char *path, const struct fc_key *node
                          fc_json_get_hex32(inventory, "node_key", owner.b) == FC_OK &&
                          fc_key_eq(&owner, node_key);
     if (age)
-        *age = (struct fc_backup_age){fc_state_file_number(inventory, "serial"),
-                                      fc_state_file_number(inventory, "time_ms")};
+        *age = (struct fc_backup_age){fc_json_uint_of(inventory, "serial"),
+                                      fc_json_uint_of(inventory, "time_ms")};
     fc_json_free(inventory);
     return is_ours && has_file(path, "store/data.mdb") ? FC_BACKUP_COMPLETE : FC_BACKUP_FOREIGN;
 }

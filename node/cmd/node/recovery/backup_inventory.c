@@ -21,13 +21,13 @@
 #include "node/state/access/grant.h"
 #include "node/state/home/keyfile.h"
 #include "node/state/home/marks.h"
-#include "node/state/home/state_file.h"
 #include "node/state/home/token.h"
 #include "node/state/restricted/reading_keys.h"
 #include "store/core/ledger/decisions/feed_restart.h"
 #include "store/util/append.h"
 #include "store/util/ascii.h"
 #include "store/util/date.h"
+#include "store/util/json/members.h"
 #include "store/util/os/file.h"
 #include "store/util/os/path.h"
 
@@ -368,7 +368,7 @@ static void report_lent_keys(const struct fc_cli *cli, const struct fc_json_valu
 static void report_settings(const struct fc_cli *cli, const struct fc_json_value *inventory)
 {
     char date[FC_DATE_TEXT_BYTES];
-    const uint64_t time_ms = fc_state_file_number(inventory, "time_ms");
+    const uint64_t time_ms = fc_json_uint_of(inventory, "time_ms");
     if (!inventory)
         return;
     fc_cli_warn(cli,

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "node/control/cli/client.h"
+#include "node/control/cli/client_status.h"
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
 
@@ -19,21 +20,16 @@ enum {
     EXPLAIN_AFTER_US = 5 * 1000 * 1000,
 };
 
-/* Unpacks one row of the survey: [node key, operator, state, same_operator, operator's recovery
- * key, operator's name]. It also sets `same_operator` if that recovery key is one of the owners'
- * keys. */
-static void read_node(struct fc_unpack *in, const struct fc_owners *owners,
+/* Also sets `same_operator` if the operator's recovery key is one of the owners' keys. */
+static void read_node(const struct fc_json_value *item, const struct fc_owners *owners,
                       struct fc_survey_node *node, char name[FC_TEXT_BYTES_MAX + 1])
 {
-    struct fc_key recovery;
-    fc_unpack_array(in, 6, 6);
-    fc_unpack_fixed(in, node->key.b, sizeof node->key.b);
-    node->participant = fc_message_get_hash(in);
-    node->state = (enum fc_survey_state)fc_unpack_uint(in, FC_SURVEY_CURRENT);
-    node->same_operator = fc_unpack_uint(in, 1) == 1;
-    fc_unpack_fixed(in, recovery.b, sizeof recovery.b);
-    struct fc_span text = fc_unpack_str(in, FC_TEXT_BYTES_MAX);
-    (void)snprintf(name, FC_TEXT_BYTES_MAX + 1, "%.*s", (int)text.len, (const char *)text.data);
+    const struct fc_key recovery = fc_json_key_of(item, "recovery_key");
+    node->key = fc_json_key_of(item, "key");
+    node->participant = fc_json_hash_of(item, "participant");
+    node->state = (enum fc_survey_state)fc_json_uint_of(item, "state");
+    node->same_operator = fc_json_bool_of(item, "same_operator");
+    (void)snprintf(name, FC_TEXT_BYTES_MAX + 1, "%s", fc_json_text_of(item, "name"));
     for (size_t i = 0; i < owners->count && !node->same_operator; i++)
         node->same_operator = fc_key_eq(&owners->list[i].recovery.public_key, &recovery);
 }
@@ -42,20 +38,20 @@ enum fc_err fc_catch_up_poll(struct fc_client *client, const struct fc_owners *o
                              struct fc_catch_up *run)
 {
     struct fc_buf arguments = {};
-    struct fc_unpack in;
+    struct fc_json_value *answer;
     fc_pack_array(&arguments, 1);
     fc_pack_uint(&arguments, restart);
-    enum fc_err err = fc_client_call(client, FC_VERB_SURVEY, &arguments, &in);
-    run->node_count = err == FC_OK ? fc_unpack_array(&in, 0, FC_SURVEY_NODES_MAX) : 0;
-    run->current_peers = 0;
-    for (uint32_t i = 0; i < run->node_count; i++) {
-        read_node(&in, owners, &run->nodes[i], run->operator_names[i]);
+    const enum fc_err err = fc_client_answer(client, FC_VERB_SURVEY, &arguments, &answer);
+    const struct fc_json_value *nodes = fc_json_get(answer, "nodes");
+    run->node_count = run->current_peers = 0;
+    for (size_t i = 0; i < fc_json_count(nodes) && i < FC_SURVEY_NODES_MAX; i++) {
+        read_node(fc_json_at(nodes, i), owners, &run->nodes[i], run->operator_names[i]);
         run->current_peers += run->nodes[i].state == FC_SURVEY_CURRENT;
+        run->node_count++;
     }
     run->result = fc_survey_result(run->nodes, run->node_count);
-    if (err != FC_OK)
-        return err;
-    return fc_unpack_end(&in);
+    fc_json_free(answer);
+    return err;
 }
 
 static bool has_node(const struct fc_catch_up *run, enum fc_survey_state state)
@@ -80,7 +76,7 @@ enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
                               const struct fc_owners *owners, uint64_t wait_ms)
 {
     struct fc_client *client = nullptr;
-    struct fc_message_status node_status = {};
+    struct fc_client_status node_status = {};
     if (fc_client_open(cli, &client) != FC_OK) {
         report_if_started(cli, run);
         return cli->status;
@@ -103,14 +99,14 @@ enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
         if (err != FC_OK)
             break;
         uint64_t now_us = fc_clock_mono_us();
-        if (node_status.core.loading == 0 || node_status.bytes_in != bytes_in)
+        if (node_status.loading == 0 || node_status.bytes_in != bytes_in)
             transfer_us = now_us;
-        if (node_status.bytes_in != bytes_in && node_status.core.loading > 0 &&
+        if (node_status.bytes_in != bytes_in && node_status.loading > 0 &&
             has_node(run, FC_SURVEY_AHEAD))
             progress_us = now_us;
         bytes_in = node_status.bytes_in;
 
-        const bool loading = node_status.core.loading > 0;
+        const bool loading = node_status.loading > 0;
         const uint64_t waited_ms = (now_us - (loading ? transfer_us : progress_us)) / 1000;
         if (waited_ms >= wait_ms || (!loading && run->result == FC_SURVEY_COMPLETE))
             break;
@@ -124,7 +120,7 @@ enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
 
     /* Whatever the others have answered, this node has not caught up while a full sync is
      * unfinished. */
-    if (node_status.core.loading > 0 && run->result > FC_SURVEY_TOO_FEW)
+    if (node_status.loading > 0 && run->result > FC_SURVEY_TOO_FEW)
         run->result = FC_SURVEY_TOO_FEW;
     run->disputed = node_status.disputed;
     run->needs_pin = node_status.disputed && has_node(run, FC_SURVEY_BEHIND);

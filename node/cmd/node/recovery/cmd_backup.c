@@ -7,6 +7,7 @@
 #include "node/cmd/node/recovery/backup_directory.h"
 #include "node/cmd/node/recovery/backup_series.h"
 #include "node/cmd/node/recovery/internal.h"
+#include "node/control/cli/client_status.h"
 #include "node/os/clock.h"
 #include "node/state/conditions/damage_mark.h"
 #include "node/state/conditions/last_backup.h"
@@ -170,11 +171,11 @@ static enum fc_exit back_up(struct fc_cli *cli, struct fc_client *client, void *
         backup.node_key = key.public_key;
     if (input->keep == not_a_series)
         return make_backup(&backup, input->path);
-    struct fc_message_status node;
+    struct fc_client_status node;
     const enum fc_err err = fc_client_status(client, &node);
     if (err != FC_OK)
         return fc_client_fail(cli, client, err, "status");
-    if (node.health.membership == FC_MEMBERSHIP_REVOKED) {
+    if (node.membership == FC_MEMBERSHIP_REVOKED) {
         fc_cli_warn(cli,
                     "no backup was made, and the older ones are kept: the governors have revoked "
                     "this node's operator, so they may be the last copies of its entries");

@@ -3,6 +3,7 @@
 
 #include "node/cmd/catalogue/groups/after_recovery.h"
 #include "node/cmd/catalogue/groups/missing_keys.h"
+#include "node/control/cli/client_status.h"
 #include "node/control/cli/confirmation.h"
 #include "node/cmd/node/peer_wait.h"
 #include "node/cmd/node/recovery/internal.h"
@@ -259,7 +260,7 @@ static enum fc_exit assess(struct fc_cli *cli, const struct fc_handover *handove
     const struct fc_ledger *ledger = handover->ledger;
     const struct fc_hash *id = &handover->recovery->participant;
     struct fc_client *client = NULL;
-    struct fc_message_status status;
+    struct fc_client_status status;
     struct fc_participant owner;
     struct fc_node node;
     if (fc_client_open(cli, &client) != FC_OK)
@@ -449,13 +450,13 @@ static enum fc_exit check_current(struct fc_cli *cli, const struct fc_ledger *le
 static bool holds_all(struct fc_cli *cli, struct fc_client *client, const struct fc_ledger *ledger,
                       const struct fc_key *replaced)
 {
-    struct fc_message_status status;
+    struct fc_client_status status;
     char *name = name_of(cli, replaced);
     bool signed_here = name != NULL;
     free(name);
     return !fc_restored_pending(&cli->home) && !fc_restored_accepted(&cli->home) &&
            (signed_here || fc_ledger_node_count(ledger) <= 1 ||
-            (fc_client_status(client, &status) == FC_OK && status.core.in_sync_with > 0));
+            (fc_client_status(client, &status) == FC_OK && status.in_sync_with > 0));
 }
 
 static enum fc_exit hold_groups(struct fc_cli *cli, const struct fc_ledger *ledger,
@@ -464,12 +465,10 @@ static enum fc_exit hold_groups(struct fc_cli *cli, const struct fc_ledger *ledg
     struct fc_client *client = NULL;
     if (fc_client_open(cli, &client) != FC_OK)
         return cli->status;
-    struct fc_buf keys = {0};
-    fc_key_report_fetch(client, &keys);
+    struct fc_json_value *keys = fc_client_report(client, FC_VERB_KEY_PROBLEMS);
     enum fc_exit status = fc_groups_before_recovery(
-        cli, client, &draft->participant, holds_all(cli, client, ledger, &draft->feed_key),
-        fc_buf_span(&keys));
-    fc_buf_finish(&keys);
+        cli, client, &draft->participant, holds_all(cli, client, ledger, &draft->feed_key), keys);
+    fc_json_free(keys);
     fc_client_close(client);
     return status;
 }

@@ -33,7 +33,11 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     /* Without a backup to install, find the home as other commands do. */
     if (!input.restore.path)
         fc_home_choose(&cli->home, FC_HOME_NODE);
-    return fc_restore_run(cli, &input.restore);
+    const enum fc_exit restored = fc_restore_run(cli, &input.restore);
+    /* With recovery keys, the takeover has printed its report. */
+    if (input.restore.recovery_count > 0)
+        return restored;
+    return fc_cli_done(cli, restored, "restored", cli->home.path);
 }
 
 const struct fc_command fc_command_restore = {

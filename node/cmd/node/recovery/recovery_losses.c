@@ -4,7 +4,7 @@
 #include <unistd.h>
 
 #include "net/core/branch_check.h"
-#include "node/control/cli/client.h"
+#include "node/control/cli/answer.h"
 #include "node/control/cli/prompt.h"
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
@@ -59,20 +59,21 @@ struct comparison {
     struct fc_recovery_losses *out;
 };
 
+/* Replaces `*answer`, which the caller frees. */
 static enum fc_err poll_branch(const struct comparison *comparison, const struct fc_key *peer,
-                               bool restart, struct fc_unpack *in, enum fc_branch_state *state)
+                               bool restart, struct fc_json_value **answer,
+                               enum fc_branch_state *state)
 {
     struct fc_buf arguments = {};
     fc_pack_array(&arguments, 3);
     fc_pack_bin(&arguments, fc_span(peer->b, sizeof peer->b));
     fc_message_put_hash(&arguments, comparison->participant);
     fc_pack_uint(&arguments, restart);
-    const enum fc_err err = fc_client_call(comparison->client, FC_VERB_BRANCH, &arguments, in);
-    if (err != FC_OK)
-        return err;
-    fc_unpack_array(in, 3, 3);
-    *state = (enum fc_branch_state)fc_unpack_uint(in, FC_BRANCH_TOO_DIFFERENT);
-    return in->err;
+    fc_json_free(*answer);
+    const enum fc_err err =
+        fc_client_answer(comparison->client, FC_VERB_BRANCH, &arguments, answer);
+    *state = (enum fc_branch_state)fc_json_uint_of(*answer, "state");
+    return err;
 }
 
 static struct fc_span read_difference(struct fc_unpack *in, enum fc_difference *kind)
@@ -82,45 +83,43 @@ static struct fc_span read_difference(struct fc_unpack *in, enum fc_difference *
     return fc_unpack_bin(in, FC_KEY_BYTES_MAX);
 }
 
-static enum fc_err add_differences(struct comparison *comparison, struct fc_unpack *in)
+static enum fc_err add_differences(struct comparison *comparison,
+                                   const struct fc_json_value *answer)
 {
     struct fc_recovery_losses *out = comparison->out;
-    const uint64_t count = fc_unpack_uint(in, UINT64_MAX);
-    const uint32_t listed = fc_unpack_array(in, 0, FC_BRANCH_LISTED_MAX);
-    out->has_more = out->has_more || count > listed;
-    for (uint32_t i = 0; i < listed && in->err == FC_OK; i++) {
-        enum fc_difference kind;
-        const struct fc_span key = read_difference(in, &kind);
+    const struct fc_json_value *listed = fc_json_get(answer, "differences");
+    out->has_more = out->has_more || fc_json_uint_of(answer, "count") > fc_json_count(listed);
+    for (size_t i = 0; i < fc_json_count(listed); i++) {
+        const struct fc_span key = fc_json_span_of(fc_json_at(listed, i), "key");
         const struct fc_hash hash = fc_key_hash(key);
         if (!fc_sorted_set_add(&comparison->seen, &hash, sizeof hash))
             continue;
         fc_pack_array(&out->entries, 2);
-        fc_pack_uint(&out->entries, kind);
+        fc_pack_uint(&out->entries, fc_json_uint_of(fc_json_at(listed, i), "kind"));
         fc_pack_bin(&out->entries, key);
         out->count++;
     }
-    return out->entries.failed || comparison->seen.failed ? FC_E_NOMEM : fc_unpack_end(in);
+    return out->entries.failed || comparison->seen.failed ? FC_E_NOMEM : FC_OK;
 }
 
 static enum fc_err compare_with(struct comparison *comparison, struct fc_survey_node *node)
 {
-    struct fc_unpack in;
+    struct fc_json_value *answer = nullptr;
     enum fc_branch_state state;
-    enum fc_err err = poll_branch(comparison, &node->key, true, &in, &state);
+    enum fc_err err = poll_branch(comparison, &node->key, true, &answer, &state);
     while (err == FC_OK && state == FC_BRANCH_ASKED && fc_clock_mono_us() < comparison->until_us) {
         usleep(BRANCH_POLL_US);
-        err = poll_branch(comparison, &node->key, false, &in, &state);
+        err = poll_branch(comparison, &node->key, false, &answer, &state);
     }
-    if (err != FC_OK)
-        return err;
-    if (state == FC_BRANCH_ASKED || state == FC_BRANCH_UNANSWERED) {
-        if (node->state != FC_SURVEY_AHEAD)
-            node->state = FC_SURVEY_SILENT;
-        return FC_OK;
+    if (err == FC_OK && state != FC_BRANCH_ASKED && state != FC_BRANCH_UNANSWERED) {
+        node->state = FC_SURVEY_CURRENT;
+        comparison->out->has_more = comparison->out->has_more || state == FC_BRANCH_TOO_DIFFERENT;
+        err = add_differences(comparison, answer);
+    } else if (err == FC_OK && node->state != FC_SURVEY_AHEAD) {
+        node->state = FC_SURVEY_SILENT;
     }
-    node->state = FC_SURVEY_CURRENT;
-    comparison->out->has_more = comparison->out->has_more || state == FC_BRANCH_TOO_DIFFERENT;
-    return add_differences(comparison, &in);
+    fc_json_free(answer);
+    return err;
 }
 
 enum fc_exit fc_recovery_losses_find(struct fc_cli *cli, const struct fc_hash *participant,

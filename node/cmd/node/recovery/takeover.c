@@ -53,7 +53,8 @@ struct session {
     char *taken_path;           /* the path of HOME/taken-over */
     /* `taken_lines` is the content of that file. `key_report` is the node's list of the feed keys
      * that cannot sign, with the reasons. */
-    struct fc_buf taken_lines, key_report;
+    struct fc_buf taken_lines;
+    struct fc_json_value *key_report;
     struct fc_json *json; /* the report, which is printed only with --json */
 };
 
@@ -111,8 +112,7 @@ static enum fc_exit recover_feed(struct session *session, const struct fc_owner 
      * publishing. */
     if (status == FC_EXIT_OK)
         status = fc_groups_before_recovery(cli, session->client, &owner->id,
-                                           !session->takeover->caught_up,
-                                           fc_buf_span(&session->key_report));
+                                           !session->takeover->caught_up, session->key_report);
     if (status == FC_EXIT_OK)
         status = fc_recovery_key_create(cli, owner->name, next.incarnation, false, &next.feed_key);
     if (status == FC_EXIT_OK)
@@ -258,7 +258,8 @@ static enum fc_exit open_session(struct session *session)
         return FC_EXIT_REFUSED;
     }
 
-    fc_key_report_fetch(session->client, &session->key_report);
+    fc_json_free(session->key_report);
+    session->key_report = fc_client_report(session->client, FC_VERB_KEY_PROBLEMS);
     session->operator_id = self.participant;
     fc_owners_leave_out(cli, takeover->owners, may_have_moved, session,
                         "its participant has a feed key that the old node did not have at the time "
@@ -511,7 +512,7 @@ enum fc_exit fc_takeover_run(struct fc_cli *cli, struct fc_takeover *takeover)
     fc_ledger_destroy(session.ledger);
     fc_client_close(session.client);
     fc_buf_finish(&session.taken_lines);
-    fc_buf_finish(&session.key_report);
+    fc_json_free(session.key_report);
     free(session.taken_path);
     fc_child_node_stop(&catch_up.child);
 

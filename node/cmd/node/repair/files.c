@@ -8,6 +8,7 @@
 #include "node/cmd/node/recovery/backup_install.h"
 #include "node/cmd/node/recovery/via_members.h"
 #include "node/cmd/node/setup/bind_federation.h"
+#include "node/control/cli/client_status.h"
 #include "node/governance/governance.h"
 #include "node/governance/identity.h"
 #include "node/state/conditions/damage_mark.h"
@@ -231,7 +232,7 @@ enum soundness { SOUND, DAMAGED, JOURNAL_DAMAGED, UNREADABLE };
 static enum fc_exit check_store(struct fc_repair *repair, enum soundness *out)
 {
     struct fc_cli *cli = repair->cli;
-    struct fc_message_status node;
+    struct fc_client_status node;
     struct fc_lmdb_damage damage = {};
     struct fc_client *client = nullptr;
     struct fc_buf arguments = {};

@@ -4,7 +4,7 @@
 #include <stdarg.h>
 #include <stdlib.h>
 
-#include "node/cmd/node/status_conditions.h"
+#include "node/control/cli/answer.h"
 #include "node/control/cli/prompt.h"
 #include "node/os/terminal.h"
 
@@ -105,14 +105,14 @@ enum fc_exit fc_repair_run_command(const struct fc_repair *repair, const struct 
 
 /* -- conditions -------------------------------------------------------------------------------- */
 
-/* `*list` is NULL if the node cannot report its conditions. */
-static enum fc_exit fetch_conditions(const struct fc_repair *repair, struct fc_json_value **list)
+/* `*answer` is NULL if the node cannot report its conditions. */
+static enum fc_exit fetch_conditions(const struct fc_repair *repair, struct fc_json_value **answer)
 {
     struct fc_client *client = nullptr;
-    *list = nullptr;
+    *answer = nullptr;
     if (fc_client_open(repair->cli, &client) != FC_OK)
         return repair->cli->status;
-    *list = fc_status_conditions_fetch(client);
+    *answer = fc_client_report(client, FC_VERB_CONDITIONS);
     fc_client_close(client);
     return FC_EXIT_OK;
 }
@@ -125,19 +125,21 @@ static const struct fc_condition_info *info_at(const struct fc_json_value *list,
 enum fc_exit fc_repair_find_condition(const struct fc_repair *repair, enum fc_repair_step step,
                                       bool *found)
 {
-    struct fc_json_value *list;
-    const enum fc_exit status = fetch_conditions(repair, &list);
+    struct fc_json_value *answer;
+    const enum fc_exit status = fetch_conditions(repair, &answer);
+    const struct fc_json_value *list = fc_json_get(answer, "conditions");
     *found = false;
     for (size_t i = 0; i < fc_json_count(list) && !*found; i++)
         *found = info_at(list, i) && info_at(list, i)->step == step;
-    fc_json_free(list);
+    fc_json_free(answer);
     return status;
 }
 
 void fc_repair_report_other_conditions(const struct fc_repair *repair)
 {
-    struct fc_json_value *list;
-    (void)fetch_conditions(repair, &list);
+    struct fc_json_value *answer;
+    (void)fetch_conditions(repair, &answer);
+    const struct fc_json_value *list = fc_json_get(answer, "conditions");
     for (size_t i = 0; i < fc_json_count(list); i++) {
         const struct fc_condition_info *info = info_at(list, i);
         if (!info || info->step != FC_REPAIR_NONE)
@@ -145,5 +147,5 @@ void fc_repair_report_other_conditions(const struct fc_repair *repair)
         fc_repair_say("also", "%s", info->problem);
         fc_repair_say("", "%s", info->remedy);
     }
-    fc_json_free(list);
+    fc_json_free(answer);
 }

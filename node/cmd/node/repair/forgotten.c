@@ -5,6 +5,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "node/control/cli/client_status.h"
 #include "node/control/cli/history_item.h"
 #include "node/control/render/record_text.h"
 #include "node/state/access/grant.h"
@@ -238,7 +239,7 @@ static void print_nodes(const struct fc_ledger *ledger, const struct fc_own_feed
 enum fc_exit fc_forgotten_print_feed(const struct fc_repair *repair, struct fc_client *client,
                                      const struct fc_ledger *ledger, const struct fc_own_feed *feed)
 {
-    struct fc_message_status status;
+    struct fc_client_status status;
     struct versions versions = {.since = feed->last_signed};
     enum fc_err err = fc_client_status(client, &status);
     /* Without a counter, this process may have signed the latest versions itself. */

@@ -155,7 +155,7 @@ static enum fc_exit prepare_checks(const struct fc_repair *repair, struct fc_cli
     const bool holds_all_versions =
         !repair->options->caught_up && !feed->is_forked && feed->last_signed <= feed->held.version;
     enum fc_exit status = fc_groups_before_recovery(repair->cli, client, &feed->participant,
-                                                    holds_all_versions, (struct fc_span){});
+                                                    holds_all_versions, nullptr);
     if (status == FC_EXIT_OK)
         status = fc_backup_sources_after_rollback(repair->cli, client, ledger, &feed->participant,
                                                   feed->last_signed);

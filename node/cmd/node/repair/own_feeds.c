@@ -77,39 +77,40 @@ static enum fc_feed_need need_of(enum fc_key_reason reason)
     return FC_FEED_NEEDS_NOTHING;
 }
 
-static void note_problem(void *ctx, const struct fc_key_problem *problem)
+static void note_problem(struct examination *examination, const struct fc_json_value *key)
 {
-    struct examination *examination = ctx;
+    const enum fc_key_reason reason = fc_key_report_reason(key);
+    const struct fc_hash participant = fc_json_hash_of(key, "participant");
     struct fc_participant owner;
-    char text[FC_KEY_PROBLEM_TEXT_BYTES];
-    if (problem->reason == FC_KEY_REASON_UNREADABLE)
+    if (reason == FC_KEY_REASON_UNREADABLE)
         examination->out->unreadable_keys++;
-    if (fc_ledger_participant(examination->ledger, &problem->participant, &owner) != FC_OK)
+    if (fc_ledger_participant(examination->ledger, &participant, &owner) != FC_OK)
         return;
-    struct fc_own_feed *feed = find_or_add(examination->out, &owner, problem->key_name);
+    struct fc_own_feed *feed =
+        find_or_add(examination->out, &owner, fc_json_text_of(key, "key_name"));
     if (!feed) {
         examination->err = FC_E_NOMEM;
         return;
     }
-    const enum fc_feed_need need = need_of(problem->reason);
-    feed->is_imposed = feed->is_imposed || problem->reason == FC_KEY_REASON_IMPOSED;
+    const enum fc_feed_need need = need_of(reason);
+    feed->is_imposed = feed->is_imposed || reason == FC_KEY_REASON_IMPOSED;
     if (need >= FC_FEED_NEEDS_GOVERNORS)
-        set_need(feed, need, fc_key_problem_text(problem->reason, &problem->certificate, text));
+        set_need(feed, need, fc_json_text_of(key, "message"));
     else
-        set_need(feed, need, fc_key_reason_cause(problem->reason));
+        set_need(feed, need, fc_key_reason_cause(reason));
 }
 
 static void check_offered_heads(const struct examination *examination, struct fc_own_feed *feed)
 {
     struct fc_buf arguments = {};
-    struct fc_unpack in;
+    struct fc_json_value *offered;
     fc_pack_array(&arguments, 1);
     fc_message_put_hash(&arguments, &feed->participant);
-    if (fc_client_call(examination->client, FC_VERB_OFFERED, &arguments, &in) != FC_OK)
+    if (fc_client_answer(examination->client, FC_VERB_OFFERED, &arguments, &offered) != FC_OK)
         return;
-    fc_unpack_array(&in, 2, 2);
-    feed->is_forked = fc_unpack_uint(&in, 1) == 1;
-    const bool has_future_head = fc_unpack_uint(&in, 1) == 1;
+    feed->is_forked = fc_json_bool_of(offered, "other_branch");
+    const bool has_future_head = fc_json_bool_of(offered, "future_version");
+    fc_json_free(offered);
     if (feed->is_forked)
         set_need(feed, FC_FEED_NEEDS_SKIP, "other nodes hold a conflicting copy of the feed");
     if (has_future_head && examination->trusts_clock)
@@ -216,7 +217,6 @@ enum fc_exit fc_own_feeds_examine(const struct fc_repair *repair, struct fc_own_
 {
     struct examination examination = {.cli = repair->cli, .out = out};
     struct fc_signing_report signing;
-    struct fc_buf report = {};
     *out = (struct fc_own_feeds){};
     if (fc_client_open(repair->cli, &examination.client) != FC_OK)
         return repair->cli->status;
@@ -227,15 +227,17 @@ enum fc_exit fc_own_feeds_examine(const struct fc_repair *repair, struct fc_own_
         examination.trusts_clock =
             fc_client_signing(examination.client, false, &signing) == FC_OK &&
             signing.state == FC_GATE_OPEN;
-        fc_key_report_fetch(examination.client, &report);
-        fc_key_report_each(fc_buf_span(&report), note_problem, &examination);
+        struct fc_json_value *report = fc_client_report(examination.client, FC_VERB_KEY_PROBLEMS);
+        const struct fc_json_value *keys = fc_json_get(report, "unusable_keys");
+        for (size_t i = 0; i < fc_json_count(keys); i++)
+            note_problem(&examination, fc_json_at(keys, i));
+        fc_json_free(report);
         err = examination.err;
     }
     for (size_t i = 0; i < out->count && err == FC_OK; i++)
         err = examine_feed(&examination, &out->list[i]);
     if (err != FC_OK)
         status = fc_client_fail(repair->cli, examination.client, err, "cannot examine the feeds");
-    fc_buf_finish(&report);
     fc_ledger_destroy(examination.ledger);
     fc_client_close(examination.client);
     return status;

@@ -7,6 +7,7 @@
 
 #include "node/cmd/node/clock_dissenters.h"
 #include "node/control/cli/client_signing.h"
+#include "node/control/cli/client_status.h"
 #include "node/os/clock.h"
 #include "node/state/home/restored.h"
 #include "store/util/date.h"
@@ -20,7 +21,7 @@ enum {
 };
 
 struct gate_view {
-    struct fc_message_status status; /* without its strings */
+    struct fc_client_status status;
     struct fc_signing_report signing;
 };
 
@@ -37,22 +38,21 @@ static enum fc_exit look_at_gate(struct fc_cli *cli, struct fc_client *client,
  * started. */
 static uint64_t time_to_open_ms(const struct fc_repair *repair, const struct gate_view *view)
 {
-    const struct fc_message_status *status = &view->status;
-    if (!status->health.expects_peers || repair->options->caught_up ||
-        status->clock.view != FC_CLOCK_GOOD)
+    const struct fc_client_status *status = &view->status;
+    if (!status->expects_peers || repair->options->caught_up || status->doubts_clock)
         return SHORT_WAIT_MS;
     const uint64_t wait_ms = repair->options->wait_ms;
     const bool is_new = repair->node.child != 0 || status->now_ms - status->started_ms < wait_ms;
-    if (is_new || status->core.loading > 0)
+    if (is_new || status->loading > 0)
         return wait_ms;
-    return status->core.open > 0 && wait_ms > SETTLE_WAIT_MS ? SETTLE_WAIT_MS : 0;
+    return status->peers_open > 0 && wait_ms > SETTLE_WAIT_MS ? SETTLE_WAIT_MS : 0;
 }
 
 static bool is_worth_waiting(const struct gate_view *view)
 {
     /* A node with an empty database does not yet know that it is a member. */
     const bool may_sign =
-        view->status.health.membership == FC_MEMBERSHIP_MEMBER || view->status.digest.feeds == 0;
+        view->status.membership == FC_MEMBERSHIP_MEMBER || view->status.feeds == 0;
     return may_sign && view->signing.state != FC_GATE_OPEN && view->signing.state != FC_GATE_CLONED;
 }
 
@@ -66,11 +66,11 @@ static enum fc_exit wait_for_gate(const struct fc_repair *repair, struct fc_clie
         wait_ms = time_to_open_ms(repair, &view);
     while (status == FC_EXIT_OK && is_worth_waiting(&view)) {
         /* A full sync may take any time, unless it stalls. */
-        if (view.status.core.loading > 0 && view.status.bytes_in != bytes_in)
+        if (view.status.loading > 0 && view.status.bytes_in != bytes_in)
             since_us = fc_clock_mono_us();
         bytes_in = view.status.bytes_in;
         const uint64_t waited_ms = (fc_clock_mono_us() - since_us) / 1000;
-        const bool is_outvoted = view.status.clock.view != FC_CLOCK_GOOD;
+        const bool is_outvoted = view.status.doubts_clock;
         if (waited_ms >= wait_ms || (is_outvoted && waited_ms >= SHORT_WAIT_MS))
             break;
         if (!has_explained && waited_ms >= EXPLAIN_AFTER_MS) {
@@ -111,13 +111,13 @@ enum fc_exit fc_repair_start_node(struct fc_repair *repair)
 
 /* Returns once they are back, or none has arrived for the time of --wait. */
 static enum fc_err wait_for_documents(const struct fc_repair *repair, struct fc_client *client,
-                                      struct fc_message_status *status)
+                                      struct fc_client_status *status)
 {
     uint64_t since_us = 0, fewest = UINT64_MAX;
     for (;; usleep(POLL_US)) {
         const enum fc_err err = fc_client_status(client, status);
-        if (err != FC_OK || !status->health.expects_peers ||
-            (status->missing <= repair->missing_before && status->core.loading == 0))
+        if (err != FC_OK || !status->expects_peers ||
+            (status->missing <= repair->missing_before && status->loading == 0))
             return err;
         if (status->missing < fewest) {
             fewest = status->missing;
@@ -132,7 +132,7 @@ enum fc_exit fc_repair_await_documents(struct fc_repair *repair)
 {
     struct fc_cli *cli = repair->cli;
     struct fc_client *client = nullptr;
-    struct fc_message_status status;
+    struct fc_client_status status;
     struct fc_finding finding;
     if (!repair->has_dropped_data)
         return FC_EXIT_OK;
@@ -142,7 +142,7 @@ enum fc_exit fc_repair_await_documents(struct fc_repair *repair)
     const enum fc_exit result =
         err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, client, err, "status");
     fc_client_close(client);
-    if (err != FC_OK || !status.health.expects_peers || status.missing <= repair->missing_before)
+    if (err != FC_OK || !status.expects_peers || status.missing <= repair->missing_before)
         return result;
 
     fc_finding_begin(&finding, FC_REPAIR_VERIFY,
@@ -161,8 +161,7 @@ static const char *choose_question(const struct gate_view *view)
 {
     if (view->signing.state == FC_GATE_CLONED)
         return "Has the other machine been stopped for good, and is this machine's time right";
-    if (view->signing.agreeing + view->signing.disagreeing == 0 &&
-        view->status.health.expects_peers)
+    if (view->signing.agreeing + view->signing.disagreeing == 0 && view->status.expects_peers)
         return "Is this machine's time right, and was it NOT rolled back to a snapshot or a copy";
     return "Is this machine's time right";
 }
@@ -172,11 +171,11 @@ static void advise_on_pause(const struct gate_view *view)
     if (view->signing.state == FC_GATE_CLONED)
         fc_repair_say("to do", "stop the copy, and run fedcat repair at a terminal. If the copy is "
                                "not yours, run fedcat repair --stolen --recovery FOLDER");
-    else if (view->status.clock.view != FC_CLOCK_GOOD)
+    else if (view->status.doubts_clock)
         fc_repair_say("to do",
                       "set this machine's time. If it is right, tell the members above, and "
                       "confirm it with fedcat repair at a terminal");
-    else if (view->status.health.expects_peers)
+    else if (view->status.expects_peers)
         fc_repair_say("to do",
                       "let the node reach another operator's node, and run fedcat repair "
                       "again. If none can be reached, run it at a terminal; if none is left, "
@@ -212,12 +211,12 @@ enum fc_exit fc_repair_paused_signing(struct fc_repair *repair)
         return cli->status;
     enum fc_exit status = look_at_gate(cli, client, &view);
     if (status != FC_EXIT_OK || view.signing.state == FC_GATE_OPEN ||
-        view.status.health.membership != FC_MEMBERSHIP_MEMBER) {
+        view.status.membership != FC_MEMBERSHIP_MEMBER) {
         fc_client_close(client);
         return status;
     }
 
-    if (view.signing.awaits_peer && view.status.core.open == 0 && repair->options->caught_up) {
+    if (view.signing.awaits_peer && view.status.peers_open == 0 && repair->options->caught_up) {
         fc_client_close(client);
         return sign_without_peers(repair);
     }
@@ -226,14 +225,17 @@ enum fc_exit fc_repair_paused_signing(struct fc_repair *repair)
     fc_repair_say("time", "%s here; %" PRIu32 " operators agree, %" PRIu32 " disagree",
                   fc_date_text(view.status.now_ms, date), view.signing.agreeing,
                   view.signing.disagreeing);
-    fc_clock_dissenters_report(client, nullptr, nullptr);
+    struct fc_json_value *signing;
+    if (fc_client_signing_answer(client, false, &signing) == FC_OK)
+        fc_clock_dissenters_print(signing);
+    fc_json_free(signing);
     fc_client_close(client); /* the node would not wait for the answer */
     fc_finding_propose(&finding, "resume signing on your word",
                        "nothing if you are right. Otherwise the feeds stop spreading, and need "
                        "their recovery keys");
     const bool agrees = fc_repair_ask_person(repair, choose_question(&view));
     const bool is_alone =
-        agrees && view.signing.awaits_peer && view.status.core.open == 0 &&
+        agrees && view.signing.awaits_peer && view.status.peers_open == 0 &&
         fc_repair_ask_person(repair, "Are all other operators' nodes gone for good");
     if (!agrees) {
         advise_on_pause(&view);
@@ -254,13 +256,13 @@ enum fc_exit fc_repair_paused_signing(struct fc_repair *repair)
 static enum fc_exit is_only_node(struct fc_cli *cli, bool *out)
 {
     struct fc_client *client = nullptr;
-    struct fc_message_status status;
+    struct fc_client_status status;
     if (fc_client_open(cli, &client) != FC_OK)
         return cli->status;
     const enum fc_err err = fc_client_status(client, &status);
     const enum fc_exit result =
         err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, client, err, "status");
-    *out = err == FC_OK && !status.health.expects_peers;
+    *out = err == FC_OK && !status.expects_peers;
     fc_client_close(client);
     return result;
 }

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "node/control/cli/client.h"
+#include "node/control/cli/client_status.h"
 #include "node/state/home/cursor_tag.h"
 #include "store/core/replica/replica.h"
 #include "store/index/postings/observer.h"
@@ -91,15 +92,11 @@ enum fc_exit fc_federation_bind(struct fc_cli *cli, const char *source, struct f
 static enum fc_exit update_running_node(struct fc_cli *cli, struct fc_client *client,
                                         struct fc_bootfile *boot)
 {
-    struct fc_unpack in;
-    enum fc_err err = fc_client_call(client, FC_VERB_BOOTSTRAP, nullptr, &in);
+    struct fc_client_status status;
+    const enum fc_err err = fc_client_status(client, &status);
     if (err != FC_OK)
         return fc_client_fail(cli, client, err, "cannot ask the running node");
-    /* The reply has three elements, of which only the first, the federation's id, is needed
-     * here. */
-    fc_unpack_array(&in, 3, 3);
-    struct fc_hash federation = fc_message_get_hash(&in);
-    if (!fc_hash_eq(&federation, &boot->federation))
+    if (!fc_hash_eq(&status.federation, &boot->federation))
         return refuse_other_federation(cli);
     return save_bootfile(cli, boot);
 }

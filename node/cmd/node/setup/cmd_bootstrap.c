@@ -3,6 +3,7 @@
 
 #include "node/cmd/node/setup/newcomer_charters.h"
 #include "node/control/cli/client.h"
+#include "node/control/cli/client_status.h"
 #include "node/control/cli/output_files.h"
 #include "node/state/config/config.h"
 #include "node/state/config/seed_record.h"
@@ -41,35 +42,6 @@ static void check(struct argp_state *state)
         check_seed(state, input->seeds[i]);
     if (input->txt && input->seed_count > 0)
         argp_error(state, "--seed is for a bootstrap file, and cannot be used with --txt");
-}
-
-/* Unpacks the node's reply: [federation, [[node key, [endpoint...]]...], [first charter, if
- * any]]. */
-static enum fc_err read_bootstrap(struct fc_unpack *in, struct fc_bootfile *boot)
-{
-    enum fc_err err = FC_OK;
-    fc_unpack_array(in, 3, 3);
-    boot->federation = fc_message_get_hash(in);
-    uint32_t nodes = fc_unpack_array(in, 0, FC_BOOTFILE_NODES_MAX);
-    for (uint32_t i = 0; i < nodes && in->err == FC_OK && err == FC_OK; i++) {
-        struct fc_key key;
-        fc_unpack_array(in, 2, 2);
-        fc_unpack_fixed(in, key.b, sizeof key.b);
-        uint32_t endpoints = fc_unpack_array(in, 0, FC_ENDPOINTS_MAX);
-        for (uint32_t j = 0; j < endpoints && in->err == FC_OK && err == FC_OK; j++)
-            err = fc_bootfile_add(boot, &key, fc_unpack_str(in, FC_TEXT_BYTES_MAX));
-    }
-
-    uint32_t records = fc_unpack_array(in, 0, 1);
-    if (records == 1) {
-        struct fc_span charter = fc_unpack_bin(in, FC_RECORD_BYTES_MAX);
-        fc_buf_append(&boot->charter, charter.data, charter.len);
-    }
-    if (err == FC_OK)
-        err = fc_unpack_end(in);
-    if (err != FC_OK)
-        return err;
-    return fc_buf_check(&boot->charter);
 }
 
 /* Adds the seeds of the command line, of the configuration, and those that the node joined with. */
@@ -149,22 +121,23 @@ static void note_unconnected(struct fc_cli *cli, struct fc_client *client,
                              const struct fc_key *self, const struct fc_bootfile *boot)
 {
     bool connected[FC_BOOTFILE_NODES_MAX] = {false};
-    struct fc_unpack in;
-    if (!fc_client_running(client) ||
-        fc_client_call(client, FC_VERB_PEERS, nullptr, &in) != FC_OK) {
+    struct fc_json_value *answer =
+        fc_client_running(client) ? fc_client_report(client, FC_VERB_PEERS) : nullptr;
+    if (!answer) {
         fc_cli_note(cli,
                     "This node is not running, so it cannot tell which of these nodes are up.");
         return;
     }
 
-    uint32_t count = fc_unpack_array(&in, 0, UINT16_MAX);
-    for (uint32_t i = 0; i < count && in.err == FC_OK; i++) {
-        struct fc_message_peer peer;
-        fc_message_get_peer(&in, &peer);
+    const struct fc_json_value *peers = fc_json_get(answer, "peers");
+    for (size_t i = 0; i < fc_json_count(peers); i++) {
+        const struct fc_json_value *peer = fc_json_at(peers, i);
         for (uint32_t j = 0; j < boot->node_count; j++)
-            if (peer.info.state == FC_PEER_OPEN && fc_key_eq(&peer.info.key, &boot->nodes[j].key))
+            if (fc_client_peer_is_open(peer) &&
+                fc_json_text_is(peer, "key", fc_hex_of(&boot->nodes[j].key)))
                 connected[j] = true;
     }
+    fc_json_free(answer);
 
     for (uint32_t i = 0; i < boot->node_count; i++)
         if (!connected[i] && !fc_key_eq(&boot->nodes[i].key, self))
@@ -177,7 +150,7 @@ static enum fc_exit write_output(struct fc_cli *cli, struct fc_client *client,
                                  const struct input *input, const struct fc_config *config,
                                  const struct fc_bootfile *boot)
 {
-    struct fc_message_status status = {};
+    struct fc_client_status status = {};
     struct fc_output_file file;
     enum fc_err err = FC_OK;
     if (input->txt)
@@ -217,7 +190,7 @@ static enum fc_exit bootstrap(struct fc_cli *cli, struct fc_client *client, void
         return cli->status;
     enum fc_err err = fc_client_call(client, FC_VERB_BOOTSTRAP, nullptr, &in);
     if (err == FC_OK)
-        err = read_bootstrap(&in, &boot);
+        err = fc_bootfile_parse(fc_span(in.data, in.len), &boot, nullptr);
     if (err == FC_OK && !input->txt)
         err = fc_newcomer_charters_export(cli, client, &boot);
 
@@ -231,7 +204,7 @@ static enum fc_exit bootstrap(struct fc_cli *cli, struct fc_client *client, void
         status = FC_EXIT_MISSING;
     }
     if (status == FC_EXIT_OK)
-        status = write_output(cli, client, input, config, &boot);
+        status = fc_cli_wrote(cli, write_output(cli, client, input, config, &boot), input->out);
     fc_bootfile_finish(&boot);
     fc_config_free(config);
     return status;
@@ -244,6 +217,7 @@ const struct fc_command fc_command_bootstrap = {
             "this node and some others, and the DNS seeds that this node knows. With --txt, the "
             "same nodes are printed as lines of a DNS zone file.",
     .example = "fedcat bootstrap --seed seed.nimbus.example --out bootstrap.json",
+    .writes_json = true,
     .options = options,
     .check = check,
     .input = &(struct input){},

@@ -15,11 +15,11 @@
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/passphrase.h"
+#include "node/control/i18n/control_sentence.h"
 #include "node/governance/founding_charter.h"
 #include "node/governance/governance.h"
 #include "node/governance/signature_tally.h"
 #include "node/governance/signing.h"
-#include "node/http/i18n/control_sentence.h"
 #include "store/core/proof/proof.h"
 
 struct input {

@@ -3,8 +3,6 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "store/util/json/json.h"
-
 void fc_group_members_pack_request(const struct fc_hash *provider, struct fc_span group,
                                    struct fc_buf *arguments)
 {
@@ -13,30 +11,17 @@ void fc_group_members_pack_request(const struct fc_hash *provider, struct fc_spa
     fc_pack_str(arguments, group);
 }
 
-uint32_t fc_group_members_begin(struct fc_unpack *in, uint64_t *key_count)
+bool fc_group_member_is(const struct fc_json_value *member, enum fc_reader_state state)
 {
-    fc_unpack_array(in, 2, 2);
-    *key_count = fc_unpack_uint(in, UINT32_MAX);
-    return fc_unpack_array(in, 0, UINT32_MAX);
+    return fc_json_text_is(member, "state", fc_reader_state_name(state));
 }
 
-struct fc_group_member fc_group_members_next(struct fc_unpack *in)
+uint32_t fc_group_members_count(const struct fc_json_value *answer, enum fc_reader_state state)
 {
-    struct fc_group_member member;
-    fc_unpack_array(in, 3, 3);
-    member.id = fc_message_get_hash(in);
-    member.name = fc_unpack_str(in, FC_TEXT_BYTES_MAX);
-    member.state = (enum fc_reader_state)fc_unpack_uint(in, FC_READER_BEHIND);
-    return member;
-}
-
-uint32_t fc_group_members_count(struct fc_unpack *in, enum fc_reader_state state)
-{
-    uint64_t key_count;
+    const struct fc_json_value *members = fc_json_get(answer, "members");
     uint32_t count = 0;
-    const uint32_t total = fc_group_members_begin(in, &key_count);
-    for (uint32_t i = 0; i < total && in->err == FC_OK; i++)
-        if (fc_group_members_next(in).state == state)
+    for (size_t i = 0; i < fc_json_count(members); i++)
+        if (fc_group_member_is(fc_json_at(members, i), state))
             count++;
     return count;
 }

@@ -4,26 +4,19 @@
 
 #include "node/control/restricted/reader_roster.h"
 #include "node/control/rpc/message.h"
+#include "store/util/json/members.h"
 
 /* The name in JSON of the number of members that have no reading key. */
 #define FC_GROUP_KEYLESS_FIELD "members_without_reading_key"
 
-struct fc_group_member {
-    struct fc_hash id;
-    struct fc_span name; /* borrowed from the response */
-    enum fc_reader_state state;
-};
-
 void fc_group_members_pack_request(const struct fc_hash *provider, struct fc_span group,
                                    struct fc_buf *arguments);
 
-/* Reads the start of the response, and returns how many members follow. Sets `*key_count` to the
- * number of encryption keys that the group has. Errors are recorded in `in`. */
-uint32_t fc_group_members_begin(struct fc_unpack *in, uint64_t *key_count);
-struct fc_group_member fc_group_members_next(struct fc_unpack *in);
+/* Whether an item of the answer's "members" is in that state. */
+bool fc_group_member_is(const struct fc_json_value *member, enum fc_reader_state state);
 
-/* Reads a whole response, and counts the members in that state. */
-uint32_t fc_group_members_count(struct fc_unpack *in, enum fc_reader_state state);
+/* Counts the answer's members that are in that state. */
+uint32_t fc_group_members_count(const struct fc_json_value *answer, enum fc_reader_state state);
 
 /* Each function below formats a warning that `count` members cannot read, and returns `out`. They
  * are for the states FC_READER_NO_KEY, FC_READER_UNCONFIRMED and FC_READER_BEHIND, in that order.
@@ -32,7 +25,6 @@ enum { FC_GROUP_KEYLESS_TEXT_BYTES = 128 };
 char *fc_group_members_keyless_text(uint32_t count, char out[FC_GROUP_KEYLESS_TEXT_BYTES]);
 char *fc_group_members_unconfirmed_text(uint32_t count, char out[FC_GROUP_KEYLESS_TEXT_BYTES]);
 char *fc_group_members_behind_text(uint32_t count, char out[FC_GROUP_KEYLESS_TEXT_BYTES]);
-struct fc_json;
 
 /* Adds the number of members without a reading key to an open object, unless it is 0. */
 void fc_group_members_keyless_json(struct fc_json *json, uint32_t count);

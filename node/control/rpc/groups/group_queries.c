@@ -351,24 +351,22 @@ enum fc_err fc_service_groups(struct fc_call *call)
 
     if (err == FC_OK) {
         qsort(names, count, sizeof *names, compare_names);
-        fc_pack_array(&call->body, 1);
-        fc_pack_array(&call->body, count);
+        fc_json_array(fc_call_json(call), "groups");
         for (uint32_t i = 0; i < count; i++)
-            fc_pack_str(&call->body, fc_span_str(names[i]));
+            fc_json_text(fc_call_json(call), nullptr, names[i]);
     }
     free(names);
     fc_group_owner_finish(&owner);
     return err;
 }
 
-/* Appends [id, name, state]. */
 static enum fc_err put_member(struct fc_roster *roster, const struct fc_hash *provider,
                               const struct fc_restricted_group *group, const struct fc_hash *id,
-                              struct fc_buf *out)
+                              struct fc_json *json)
 {
     const struct fc_restricted_member *listed = fc_roster_find_group_member(group, id);
     struct fc_participant member;
-    enum fc_reader_state state;
+    enum fc_reader_state state = FC_READER_UNKNOWN;
     struct fc_key key;
     enum fc_err err = fc_roster_find(roster, provider, group, id, &state, &key);
     /* A member that may read is pending until the group's entry lists its current key. A group
@@ -378,15 +376,16 @@ static enum fc_err put_member(struct fc_roster *roster, const struct fc_hash *pr
         state = FC_READER_PENDING;
     }
     bool is_known = fc_ledger_participant(fc_replica_ledger(roster->replica), id, &member) == FC_OK;
-    fc_pack_array(out, 3);
-    fc_message_put_hash(out, id);
-    fc_pack_str(out, is_known ? member.certificate->certificate.name : fc_span(nullptr, 0));
-    fc_pack_uint(out, state);
+    fc_json_object(json, nullptr);
+    fc_json_hash(json, "participant", id);
+    fc_json_span(json, "name", is_known ? member.certificate->certificate.name : fc_span_str(""));
+    fc_json_text(json, "state", fc_reader_state_name(state));
+    fc_json_end(json);
     return err;
 }
 
-/* Writes the response [number of group keys, [member...]], leaving out the provider itself. The
- * members of the built-in group are all participants that are not revoked. */
+/* Leaves out the provider itself. The members of the built-in group are all participants that are
+ * not revoked. */
 static enum fc_err put_members(struct fc_call *call, const struct fc_hash *provider,
                                const struct fc_restricted_group *group, bool is_built_in)
 {
@@ -395,9 +394,11 @@ static enum fc_err put_members(struct fc_call *call, const struct fc_hash *provi
                                .home = call->service->home,
                                .board = call->service->board,
                                .now_ms = call->now_ms};
-    struct fc_buf items = {};
-    uint32_t count = 0;
+    struct fc_json *json = fc_call_json(call);
     enum fc_err err = FC_OK;
+    fc_json_text(json, "name", group->name);
+    fc_json_uint(json, "keys", group->key_count);
+    fc_json_array(json, "members");
     size_t total = is_built_in ? fc_ledger_participant_count(ledger) : group->member_count;
     for (size_t i = 0; i < total && err == FC_OK; i++) {
         struct fc_participant member = {};
@@ -405,19 +406,9 @@ static enum fc_err put_members(struct fc_call *call, const struct fc_hash *provi
             fc_ledger_participant_at(ledger, i, &member);
         else
             member.id = group->members[i].participant;
-        if (!member.revocation && !fc_hash_eq(&member.id, provider)) {
-            err = put_member(&roster, provider, group, &member.id, &items);
-            count++;
-        }
+        if (!member.revocation && !fc_hash_eq(&member.id, provider))
+            err = put_member(&roster, provider, group, &member.id, json);
     }
-
-    fc_pack_array(&call->body, 2);
-    fc_pack_uint(&call->body, group->key_count);
-    fc_pack_array(&call->body, count);
-    fc_buf_append(&call->body, items.data, items.len);
-    if (err == FC_OK)
-        err = fc_buf_check(&items);
-    fc_buf_finish(&items);
     fc_roster_finish(&roster);
     return err;
 }

@@ -12,6 +12,7 @@
 #include "node/state/restricted/private_views.h"
 #include "store/derived/changelog/precedence.h"
 #include "store/derived/rules/verdict.h"
+#include "store/util/append.h"
 
 /* How long a running node spends updating views before it answers FC_E_AGAIN. */
 enum { PREPARE_US = 30 * 1000 };
@@ -211,8 +212,7 @@ static enum fc_err handle_verdict(struct fc_call *call)
 
     /* Looking up a dummy entry shows whether any rules are in force. */
     err = fc_verdict_of(call->replica, &nobody, &nobody, &state);
-    fc_pack_array(&call->body, 1);
-    fc_pack_bin(&call->body, fc_span_str(state == FC_VERDICT_NONE ? "{}" : unchecked));
+    fc_buf_text(&call->body, state == FC_VERDICT_NONE ? "{}" : unchecked);
     return err;
 }
 
@@ -308,30 +308,35 @@ enum fc_err fc_service_as_reader(struct fc_call *call)
 
 static void put_view(void *ctx, const struct fc_private_view_status *status)
 {
-    struct fc_page *page = ctx;
+    struct fc_call *call = ctx;
+    struct fc_json *json = fc_call_json(call);
     struct fc_participant member;
-    const struct fc_ledger *ledger = fc_replica_ledger(page->call->replica);
-    bool known = fc_ledger_participant(ledger, &status->participant, &member) == FC_OK;
-    fc_pack_array(&page->items, 9);
-    fc_pack_str(&page->items, fc_span_str(status->name));
-    fc_message_put_hash(&page->items, &status->participant);
-    fc_pack_str(&page->items, known ? member.certificate->certificate.name : fc_span_str(""));
-    fc_pack_uint(&page->items, status->entries);
-    fc_pack_uint(&page->items, status->damaged);
-    fc_pack_uint(&page->items, status->waiting);
-    fc_pack_uint(&page->items, status->backlog);
-    fc_pack_uint(&page->items, status->ready);
-    fc_pack_str(&page->items,
-                fc_span_str(status->failure == FC_OK ? "" : fc_err_text(status->failure)));
-    page->count++;
+    const struct fc_ledger *ledger = fc_replica_ledger(call->replica);
+    const bool is_known = fc_ledger_participant(ledger, &status->participant, &member) == FC_OK;
+    fc_json_object(json, nullptr);
+    fc_json_text(json, "name", status->name);
+    fc_json_hash(json, "participant", &status->participant);
+    if (is_known)
+        fc_json_span(json, "participant_name", member.certificate->certificate.name);
+    fc_json_uint(json, "entries", status->entries);
+    fc_json_uint(json, "damaged", status->damaged);
+    fc_json_uint(json, "waiting", status->waiting);
+    if (call->service->core)
+        fc_json_uint(json, "backlog_feeds", status->backlog);
+    else
+        fc_json_null(json, "backlog_feeds");
+    fc_json_bool(json, "ready", status->ready);
+    fc_json_text(json, "problem",
+                 status->failure == FC_OK ? nullptr : fc_err_text(status->failure));
+    fc_json_end(json);
 }
 
 enum fc_err fc_service_views(struct fc_call *call)
 {
-    struct fc_page page = {.call = call};
     enum fc_err err = fc_call_ready(call);
+    fc_json_array(fc_call_json(call), "private_views");
     if (err == FC_OK && may_use_views(call))
         err = fc_private_views_status(call->service->private_views, call->service->core != nullptr,
-                                      put_view, &page);
-    return fc_page_end(&page, err);
+                                      put_view, call);
+    return err;
 }

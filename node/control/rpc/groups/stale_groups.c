@@ -93,27 +93,33 @@ enum fc_err fc_unattended_groups_each(const struct fc_group_context *context,
     return err;
 }
 
-static void pack_groups(void *ctx, const struct fc_unattended_groups *groups)
+static void put_groups(void *json, const struct fc_unattended_groups *groups)
 {
-    struct fc_page *list = ctx;
-    fc_pack_array(&list->items, 4);
-    fc_message_put_hash(&list->items, groups->provider);
-    fc_pack_str(&list->items, groups->name);
-    fc_pack_uint(&list->items, groups->reason);
-    fc_pack_uint(&list->items, groups->stale_count);
-    list->count++;
+    static const struct {
+        const char *code, *text;
+    } reasons[] = {
+        [FC_UNATTENDED_FEED_KEY_ELSEWHERE] =
+            {"feed-key-elsewhere", "its feed key is elsewhere; run fedcat group refresh with it"},
+        [FC_UNATTENDED_FEED_KEY_SEALED] =
+            {"feed-key-sealed", "its feed key is passphrase-protected; run fedcat group refresh"},
+        [FC_UNATTENDED_NO_READING_KEY] =
+            {"no-reading-key", "its reading key is not here; run fedcat reading-key import"},
+    };
+    fc_json_object(json, nullptr);
+    fc_json_hash(json, "participant", groups->provider);
+    fc_json_span(json, "name", groups->name);
+    fc_json_text(json, "reason", reasons[groups->reason].code);
+    fc_json_text(json, "message", reasons[groups->reason].text);
+    fc_json_uint(json, "out_of_date", groups->stale_count);
+    fc_json_end(json);
 }
 
 enum fc_err fc_service_stale_groups(struct fc_call *call)
 {
-    struct fc_page list = {};
-    enum fc_err err = fc_call_ready(call);
-    if (err == FC_OK && call->service->home)
-        err = fc_unattended_groups_each(FC_CALL_GROUP_CONTEXT(call), pack_groups, &list);
-    fc_pack_array(&call->body, list.count);
-    fc_buf_append(&call->body, list.items.data, list.items.len);
-    if (err == FC_OK)
-        err = fc_buf_check(&list.items);
-    fc_buf_finish(&list.items);
-    return err;
+    struct fc_json *json = fc_call_json(call);
+    const enum fc_err err = fc_call_ready(call);
+    fc_json_array(json, "unattended_groups");
+    if (err != FC_OK || !call->service->home)
+        return err;
+    return fc_unattended_groups_each(FC_CALL_GROUP_CONTEXT(call), put_groups, json);
 }

@@ -3,20 +3,16 @@
  * When a group's readers change, the group must be encrypted again and published. That takes both
  * the reading key and the feed key of the provider, the participant that owns the group. A
  * provider's groups are unattended if this home has at least one of those keys, but the node cannot
- * use both.
- *
- * The verb STALE_GROUPS lists such providers, each as [participant, name, reason, number of groups
- * that are out of date]. */
+ * use both. The verb STALE_GROUPS lists such providers. */
 #ifndef FC_NODE_CONTROL_RPC_GROUPS_STALE_GROUPS_H
 #define FC_NODE_CONTROL_RPC_GROUPS_STALE_GROUPS_H
 
 #include "node/control/restricted/context.h"
 
-/* The numbers are part of the response. */
 enum fc_unattended_reason {
-    FC_UNATTENDED_FEED_KEY_ELSEWHERE = 0,
-    FC_UNATTENDED_FEED_KEY_SEALED = 1, /* the key is here, but needs a passphrase */
-    FC_UNATTENDED_NO_READING_KEY = 2,
+    FC_UNATTENDED_FEED_KEY_ELSEWHERE,
+    FC_UNATTENDED_FEED_KEY_SEALED, /* the key is here, but needs a passphrase */
+    FC_UNATTENDED_NO_READING_KEY,
 };
 
 struct fc_unattended_groups {

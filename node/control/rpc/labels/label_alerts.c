@@ -2,13 +2,11 @@
 
 #include <stdio.h>
 
-#include "node/control/rpc/message.h"
 #include "node/state/home/certificate_expiry.h"
 #include "store/model/codes/schemes.h"
 
 /* One call scans SLICE_OFFERS offers. A participant counts as PARTICIPANT_COST offers. */
 enum { SLICE_OFFERS = 4096, PARTICIPANT_COST = 32 };
-enum { ALERT_FIELDS = 8 };
 
 const char *fc_alert_reason_name(enum fc_alert_reason reason)
 {
@@ -217,54 +215,30 @@ enum fc_err fc_label_alerts_collect(struct fc_label_alerts *alerts, struct fc_at
     return err;
 }
 
-/* -- on the control socket --------------------------------------------------------------------- */
+/* -- from several pages ------------------------------------------------------------------------ */
 
-void fc_label_alerts_pack(const struct fc_label_alerts *alerts, struct fc_buf *out)
+static void merge_alert(struct fc_label_alerts *alerts, const struct fc_json_value *item)
 {
-    fc_pack_array(out, 2);
-    fc_pack_uint(out, alerts->omitted);
-    fc_pack_array(out, alerts->count);
-    for (uint32_t i = 0; i < alerts->count; i++) {
-        const struct fc_label_alert *alert = &alerts->items[i];
-        fc_pack_array(out, ALERT_FIELDS);
-        fc_message_put_hash(out, &alert->participant);
-        fc_pack_uint(out, alert->reason);
-        fc_pack_bin(out, fc_span_str(alert->scheme->code));
-        fc_pack_bin(out, fc_span_str(alert->issuer));
-        fc_pack_uint(out, alert->of_offers);
-        fc_pack_uint(out, alert->count);
-        fc_pack_uint(out, alert->until_ms);
-        fc_pack_bin(out, fc_span_str(alert->key));
-    }
-}
-
-static void unpack_alert(struct fc_label_alerts *alerts, struct fc_unpack *in)
-{
-    fc_unpack_array(in, ALERT_FIELDS, ALERT_FIELDS);
-    const struct fc_hash participant = fc_message_get_hash(in);
-    struct finding finding = {.participant = &participant};
-    finding.reason = (enum fc_alert_reason)fc_unpack_uint(in, FC_ALERT_REVOKED);
-    finding.scheme = fc_code_find(FC_CODES_SCHEME, fc_unpack_bin(in, FC_TEXT_BYTES_MAX));
-    finding.issuer = fc_unpack_bin(in, FC_TEXT_BYTES_MAX);
-    finding.of_offers = fc_unpack_uint(in, 1) == 1;
-    finding.count = fc_unpack_uint(in, UINT64_MAX);
-    finding.until_ms = fc_unpack_uint(in, UINT64_MAX);
-    const struct fc_span key = fc_unpack_bin(in, FC_KEY_BYTES_MAX);
-
-    if (!finding.scheme) { /* only a later release knows it */
-        alerts->omitted += finding.count;
-        return;
-    }
-    struct fc_label_alert *alert = add_finding(alerts, &finding);
+    const struct fc_hash participant = fc_json_hash_of(item, "participant");
+    const char *code = fc_json_has(item, "edition") ? "edition" : "scheme";
+    struct finding finding = {.participant = &participant,
+                              .scheme = fc_code_find(FC_CODES_SCHEME, fc_json_span_of(item, code)),
+                              .issuer = fc_json_span_of(item, "issuer_name"),
+                              .of_offers = fc_json_has(item, "key"),
+                              .until_ms = fc_json_time_of(item, "valid_until")};
+    finding.count = finding.of_offers ? fc_json_uint_of(item, "offers") : 1;
+    for (enum fc_alert_reason reason = FC_ALERT_EXPIRING; reason <= FC_ALERT_REVOKED; reason++)
+        if (fc_json_text_is(item, "reason", fc_alert_reason_name(reason)))
+            finding.reason = reason;
+    struct fc_label_alert *alert = finding.scheme ? add_finding(alerts, &finding) : nullptr;
     if (alert)
-        copy_text(alert->key, sizeof alert->key, key);
+        copy_text(alert->key, sizeof alert->key, fc_json_span_of(item, "key"));
 }
 
-void fc_label_alerts_unpack(struct fc_label_alerts *alerts, struct fc_unpack *in)
+void fc_label_alerts_merge(struct fc_label_alerts *alerts, const struct fc_json_value *page)
 {
-    fc_unpack_array(in, 2, 2);
-    alerts->omitted += fc_unpack_uint(in, UINT64_MAX);
-    const uint32_t count = fc_unpack_array(in, 0, UINT16_MAX);
-    for (uint32_t i = 0; i < count && in->err == FC_OK; i++)
-        unpack_alert(alerts, in);
+    const struct fc_json_value *items = fc_json_get(page, "label_alerts");
+    alerts->omitted += fc_json_uint_of(page, "more_label_alerts");
+    for (size_t i = 0; i < fc_json_count(items); i++)
+        merge_alert(alerts, fc_json_at(items, i));
 }

@@ -4,10 +4,10 @@
 #define FC_NODE_CONTROL_RPC_LABELS_LABEL_ALERTS_H
 
 #include "store/derived/offers/attested_scan.h"
+#include "store/util/json/members.h"
 #include "store/util/limits.h"
-#include "store/util/pack.h"
 
-/* Why an attestation has to be renewed. The numbers are sent over the control socket.
+/* Why an attestation has to be renewed.
  *
  * The node does not know when an edit or a withdrawal invalidated an attestation. It therefore
  * reports that until the attestation's end date has passed, or a valid one replaces it. */
@@ -45,9 +45,7 @@ struct fc_label_alerts { /* all zero is empty */
 enum fc_err fc_label_alerts_collect(struct fc_label_alerts *alerts, struct fc_attested_scan *scan,
                                     struct fc_replica *replica, uint64_t now_ms);
 
-void fc_label_alerts_pack(const struct fc_label_alerts *alerts, struct fc_buf *out);
-
-/* Merges packed alerts into `alerts`. Errors are recorded in `in`. */
-void fc_label_alerts_unpack(struct fc_label_alerts *alerts, struct fc_unpack *in);
+/* Merges what fc_label_alerts_json has written into `alerts`. */
+void fc_label_alerts_merge(struct fc_label_alerts *alerts, const struct fc_json_value *page);
 
 #endif

@@ -41,11 +41,11 @@ enum fc_err fc_service_row_holders(struct fc_call *call)
         matcher.ledger = fc_replica_ledger(call->replica);
         err = fc_identities_refresh(call->replica, &identities);
     }
-    fc_pack_array(&call->body, count);
+    fc_json_array(fc_call_json(call), "holders");
     for (uint32_t i = 0; i < count && err == FC_OK; i++) {
-        struct fc_hash holder;
+        struct fc_hash holder = {};
         err = fc_holder_match(&matcher, &rows[i], &holder);
-        fc_message_put_hash(&call->body, &holder);
+        fc_json_hash(fc_call_json(call), nullptr, &holder);
     }
     fc_holder_matcher_finish(&matcher);
     fc_identities_finish(&identities);
@@ -61,8 +61,7 @@ enum fc_err fc_service_linked_digest(struct fc_call *call)
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK)
         err = fc_offers_linked_digest(call->replica, &participant, &key_hash, &digest);
-    fc_pack_array(&call->body, 1);
-    fc_message_put_hash(&call->body, &digest);
+    fc_json_hash(fc_call_json(call), "digest", &digest);
     return err;
 }
 

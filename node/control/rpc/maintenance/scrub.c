@@ -1,5 +1,5 @@
 /* The handler for SCRUB, which erases removed content from the store's files. A running node does
- * that in the background: the response is [ticket, done], and the client polls with the ticket.
+ * that in the background: the answer has a ticket, with which the client polls.
  * Without a running node, the handler does the work itself. */
 
 #include "store/maintenance/scrub.h"
@@ -35,8 +35,7 @@ enum fc_err fc_service_scrub(struct fc_call *call)
         return err;
     }
 
-    fc_pack_array(&call->body, 2);
-    fc_pack_uint(&call->body, ticket);
-    fc_pack_uint(&call->body, err == FC_OK);
+    fc_json_uint(fc_call_json(call), "ticket", ticket);
+    fc_json_bool(fc_call_json(call), "done", err == FC_OK);
     return FC_OK;
 }

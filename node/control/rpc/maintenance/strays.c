@@ -61,7 +61,7 @@ enum fc_err fc_service_strays(struct fc_call *call)
     return err;
 }
 
-/* The response is nil in place of a count if counting would take too much work. */
+/* The count is null if counting would take too much work. */
 enum fc_err fc_service_stray_count(struct fc_call *call)
 {
     const struct fc_hash participant = fc_message_get_hash(&call->in);
@@ -72,10 +72,9 @@ enum fc_err fc_service_stray_count(struct fc_call *call)
         err = fc_strays_count(call->replica, &participant, &budget, &count);
     if (err != FC_OK && err != FC_E_AGAIN)
         return err;
-    fc_pack_array(&call->body, 1);
     if (err == FC_OK)
-        fc_pack_uint(&call->body, count);
+        fc_json_uint(fc_call_json(call), "count", count);
     else
-        fc_pack_nil(&call->body);
+        fc_json_null(fc_call_json(call), "count");
     return FC_OK;
 }

@@ -1,160 +1,18 @@
-/* Searching the catalogue. */
+/* The handler for SEARCH. */
 #include <inttypes.h>
 #include <string.h>
 
+#include "node/control/render/entry_paths.h"
 #include "node/control/rpc/call.h"
 #include "node/control/rpc/offers.h"
-#include "node/control/rpc/search/search_reasons.h"
-#include "node/control/rpc/search/search_request.h"
-#include "node/control/rpc/search/unjudged_json.h"
-#include "node/control/rpc/signature.h"
+#include "node/control/rpc/search/arguments.h"
 #include "node/control/rpc/verdicts.h"
-#include "node/state/restricted/private_views.h"
+#include "node/control/search/answer.h"
+#include "node/control/search/csv.h"
+#include "node/control/search/page_defaults.h"
 #include "store/index/postings/rebuild.h"
-#include "store/search/run/query.h"
-
-static void put_text(struct fc_buf *out, const struct fc_query_text *text)
-{
-    fc_pack_array(out, 2);
-    fc_pack_str(out, text->text);
-    fc_pack_array(out, 2 * text->mark_count);
-    for (uint32_t i = 0; i < text->mark_count; i++) {
-        fc_pack_uint(out, text->marks[i].at);
-        fc_pack_uint(out, text->marks[i].len);
-    }
-}
-
-/* Bounded, so that no document can make a full page of hits too large to send. */
-static void put_card(struct fc_buf *out, struct fc_span card)
-{
-    uint8_t copy[FC_RESPONSE_CARD_BYTES_MAX];
-    fc_pack_bin(out, fc_span(copy, fc_card_copy(card, copy, sizeof copy)));
-}
-
-static void put_hit(struct fc_buf *out, const struct fc_query_hit *hit,
-                    const struct fc_hit_check *standing)
-{
-    fc_pack_array(out, FC_SEARCH_HIT_FIELDS);
-    fc_pack_bin(out, fc_span(hit->participant.b, sizeof hit->participant.b));
-    fc_pack_bin(out, fc_span(hit->key_hash.b, sizeof hit->key_hash.b));
-    fc_pack_str(out, hit->key);
-    fc_pack_uint(out, hit->version);
-    fc_pack_uint(out, (uint64_t)hit->status);
-    fc_pack_uint(out, (uint64_t)hit->content);
-    fc_pack_uint(out, hit->contested);
-    fc_pack_uint(out, hit->time_ms);
-    fc_pack_uint(out, hit->accepted_ms);
-    fc_pack_uint(out, hit->score);
-    put_text(out, &hit->name);
-    put_text(out, &hit->snippet);
-    fc_pack_str(out, hit->kind);
-    fc_pack_str(out, hit->provider);
-    fc_pack_str(out, hit->country);
-    fc_pack_uint(out, (uint64_t)hit->provider_from);
-    fc_pack_uint(out, (uint64_t)hit->country_from);
-    fc_pack_str(out, hit->member);
-    fc_pack_uint(out, hit->partial);
-    fc_pack_array(out, hit->other_count);
-    for (uint32_t i = 0; i < hit->other_count; i++) {
-        fc_pack_array(out, 5);
-        fc_message_put_hash(out, &hit->others[i].participant);
-        fc_message_put_hash(out, &hit->others[i].key_hash);
-        fc_pack_str(out, hit->others[i].key);
-        fc_pack_str(out, hit->others[i].member);
-        fc_pack_uint(out, hit->others[i].view);
-    }
-    fc_pack_uint(out, hit->valid_until_ms);
-    fc_pack_uint(out, (uint64_t)standing->standing);
-    fc_reasons_pack(out, hit->reasons, hit->reason_count);
-    fc_pack_uint(out, hit->verdict);
-    fc_pack_uint(out, hit->view);
-    fc_pack_uint(out, standing->has_signature ? 1 + (uint64_t)standing->signature : 0);
-    fc_pack_uint(out, standing->warnings);
-    put_card(out, hit->card);
-    fc_pack_bin(out, hit->attestations);
-    fc_pack_str(out, hit->monthly);
-    fc_pack_str(out, hit->machine);
-    fc_pack_uint(out, hit->has_distance ? 1 + (uint64_t)hit->distance_km : 0);
-    fc_pack_uint(out, hit->more);
-    fc_pack_uint(out, hit->origin);
-    fc_pack_str(out, hit->list);
-}
-
-/* `number` is that of the facet, or FC_FACETS plus that of the attribute that it counts. */
-static void put_facet(struct fc_buf *out, const struct fc_query_facet *facet, unsigned number)
-{
-    fc_pack_array(out, 3);
-    fc_pack_uint(out, number);
-    fc_pack_array(out, facet->value_count);
-    for (uint32_t i = 0; i < facet->value_count; i++) {
-        fc_pack_array(out, 3);
-        fc_pack_str(out, facet->values[i].value);
-        fc_pack_str(out, facet->values[i].name);
-        fc_pack_uint(out, facet->values[i].count);
-    }
-    fc_pack_uint(out, facet->others);
-}
-
-static void put_unjudged(struct fc_buf *out, const struct fc_query *query,
-                         const struct fc_query_result *result)
-{
-    struct fc_buf text = {0};
-    struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
-    fc_search_unjudged_json(json, query, result);
-    fc_search_note_json(json, &result->note);
-    fc_json_end(json);
-    out->failed |= fc_json_write(json, &text) != FC_OK;
-    fc_pack_str(out, fc_buf_span(&text));
-    fc_json_destroy(json);
-    fc_buf_finish(&text);
-}
-
-/* `standings`: one for each hit. */
-static void put_result(struct fc_buf *out, const struct fc_query *query, const struct fc_query_result *result,
-                       const struct fc_hit_check *standings)
-{
-    fc_pack_array(out, FC_SEARCH_RESPONSE_FIELDS);
-    fc_pack_uint(out, result->total);
-    fc_pack_uint(out, result->at_most);
-    fc_pack_uint(out, result->entries);
-    fc_pack_uint(out, result->as_of_ms);
-    fc_pack_array(out, result->hit_count);
-    for (uint32_t i = 0; i < result->hit_count; i++)
-        put_hit(out, &result->hits[i], &standings[i]);
-    uint32_t counted = result->facet_count;
-    for (unsigned i = 0; i < FC_ATTRIBUTES; i++)
-        counted += result->attributes[i].value_count > 0;
-    fc_pack_array(out, counted);
-    for (uint32_t i = 0; i < result->facet_count; i++)
-        put_facet(out, &result->facets[i], result->facets[i].facet);
-    for (unsigned i = 0; i < FC_ATTRIBUTES; i++) {
-        const struct fc_attribute_counts *of = &result->attributes[i];
-        if (of->value_count > 0)
-            put_facet(out, &(struct fc_query_facet){0, of->values, of->value_count, of->others},
-                      FC_FACETS + i);
-    }
-    fc_pack_str(out, result->next);
-    fc_pack_array(out, result->also_count);
-    for (uint32_t i = 0; i < result->also_count; i++) {
-        fc_pack_array(out, 3);
-        fc_pack_str(out, result->also[i].typed);
-        fc_pack_str(out, result->also[i].word);
-        fc_pack_str(out, fc_span_str(result->also[i].language));
-    }
-    fc_filters_pack(out, result->filters, result->filter_count);
-    fc_pack_uint(out, result->truncated);
-    fc_pack_uint(out, result->loose);
-    fc_pack_uint(out, result->by_verdict);
-    fc_pack_uint(out, result->has_rules);
-    fc_pack_uint(out, result->pending_verdicts);
-    fc_pack_uint(out, result->pending_offers);
-    fc_pack_uint(out, result->by_attestation);
-    fc_pack_uint(out, result->issuers);
-    fc_pack_uint(out, result->other_currencies);
-    fc_pack_uint(out, result->caveats);
-    put_unjudged(out, query, result);
-}
+#include "store/util/append.h"
+#include "store/util/ascii.h"
 
 /* A running node makes it by itself. */
 static enum fc_err explain_index(struct fc_call *call)
@@ -183,131 +41,173 @@ static void explain(struct fc_call *call, enum fc_err err)
         fc_call_say(call, "invalid search cursor");
 }
 
-static enum fc_err run(struct fc_call *call, const struct fc_query *query)
+struct search {
+    struct fc_call *call;
+    struct fc_search_arguments arguments;
+    struct fc_readable readable;
+    char language[FC_SEARCH_LANGUAGE_LETTERS + 1], languages[FC_LANGUAGE_LIST_BYTES];
+    struct fc_search_reading *reading; /* NULL unless the text is read as a sentence */
+    bool has_unread_sentence;
+    struct fc_query query;
+    struct fc_query_fault note;
+};
+
+/* Whether the text has a number or three words, besides filters. Reading a sentence first loads the
+ * words of all languages, which would double the cost of a script's plain search. */
+static bool looks_like_sentence(struct fc_span text)
 {
-    struct fc_query_result *result = NULL;
-    struct fc_hit_check standings[FC_QUERY_LIMIT_MAX];
+    enum { SENTENCE_WORDS_MIN = 3 };
+    unsigned words = 0;
+    for (size_t start = 0, end = 0; start < text.len; start = ++end) {
+        while (end < text.len && !fc_ascii_space(text.data[end]))
+            end++;
+        if (end == start || memchr(text.data + start, ':', end - start))
+            continue;
+        if (fc_ascii_digit(text.data[start]) || ++words == SENTENCE_WORDS_MIN)
+            return true;
+    }
+    return false;
+}
+
+static enum fc_err read_sentence(struct search *search)
+{
+    const struct fc_search_request request = {.readable = &search->readable,
+                                              .text = search->arguments.text,
+                                              .language = search->language,
+                                              .now_ms = search->call->now_ms,
+                                              .interprets = true};
+    const enum fc_err err = fc_search_reading_create(&request, &search->reading);
+    if (err == FC_OK && search->arguments.sentence == FC_SENTENCE_NOTED) {
+        const struct fc_sentence *sentence = &search->reading->sentence;
+        search->has_unread_sentence =
+            sentence->is_read && fc_sentence_has(sentence, FC_PART_REQUIREMENT);
+        fc_search_reading_destroy(search->reading);
+        search->reading = nullptr;
+    }
+    return err;
+}
+
+static enum fc_err build_query(struct search *search)
+{
+    const struct fc_search_arguments *arguments = &search->arguments;
+    const struct fc_span text = search->reading ? search->reading->query : arguments->text;
+    struct fc_query *query = &search->query;
+    enum fc_err err = FC_OK;
+    fc_query_init(query);
+    query->now_ms = search->call->now_ms;
+    query->limit = arguments->limit;
+    query->facets = arguments->facets;
+    query->attributes = arguments->attributes;
+    query->cursor = arguments->cursor;
+    query->together = arguments->together;
+    query->hide_supporting = arguments->hide_supporting;
+    query->collapse = arguments->collapse;
+    for (uint32_t i = 0; i < arguments->declined_count && err == FC_OK; i++)
+        err = fc_query_decline(query, arguments->declined[i]);
+    if (err != FC_OK)
+        return err;
+    if (fc_query_parse(query, text, &search->note) != FC_OK) {
+        fc_call_say(search->call, "%s", search->note.text);
+        return FC_E_ARG;
+    }
+    memcpy(query->language, search->language, sizeof search->language);
+    if (arguments->demands_all_words)
+        fc_query_demand(query);
+    if (search->has_unread_sentence)
+        search->note = (struct fc_query_fault){
+            .len = (uint16_t)text.len,
+            .note = FC_QUERY_NOTE_SENTENCE,
+            .text = "this sentence was searched as words; --interpret reads it as filters"};
+    return FC_OK;
+}
+
+static enum fc_err answer_hits(struct search *search)
+{
+    const enum fc_search_form form = search->arguments.form;
+    struct fc_row_reader row_reader = {.languages = "", .now_ms = search->call->now_ms};
+    struct fc_search answer = {.readable = &search->readable,
+                               .query = &search->query,
+                               .note = &search->note,
+                               .reading = search->reading,
+                               .converts_rows = form == FC_SEARCH_TABLE,
+                               .loosens = form == FC_SEARCH_HITS};
+    if (form != FC_SEARCH_HITS) {
+        row_reader.words = fc_words_choose("en");
+        answer.row_reader = &row_reader;
+    }
+    if (search->reading)
+        answer.words = fc_words_choose(search->languages);
+    return fc_search_answer(&answer, fc_call_json(search->call), &(uint64_t){});
+}
+
+static enum fc_err answer_reading(const struct search *search)
+{
+    struct fc_json *json = fc_call_json(search->call);
+    fc_search_note_json(json, &search->note);
+    if (!search->reading)
+        return FC_OK;
+    const struct fc_search_labeller labeller = {.words = fc_words_choose(search->languages)};
+    return fc_search_reading_json(json, search->reading, &labeller, "");
+}
+
+static enum fc_err answer_csv(struct search *search)
+{
+    const char *own_url = search->call->service->http_url;
+    struct fc_span catalogue_url = search->arguments.catalogue_url;
+    struct fc_json *json = fc_call_json(search->call);
+    struct fc_buf file = {};
+    char url[FC_API_ROOT_BYTES + 1];
+    struct fc_search_csv_notes notes;
+    if (catalogue_url.len == 0)
+        catalogue_url = fc_span_str(own_url ? own_url : "");
+    (void)snprintf(url, sizeof url, "%.*s", FC_SPAN_ARGS(catalogue_url));
+    fc_search_page_defaults(&search->query, search->languages);
+    enum fc_err err = fc_search_csv_write(&search->readable, &search->query, url, &file, &notes);
+    fc_json_span(json, "csv", fc_buf_span(&file));
+    fc_json_bool(json, "cut", notes.is_cut);
+    fc_json_uint(json, "partial", notes.partial_rows);
+    fc_buf_finish(&file);
+    if (search->note.note == FC_QUERY_NOTE_CURRENCY) /* the file has converted the costs */
+        search->note = (struct fc_query_fault){};
+    return err == FC_OK ? answer_reading(search) : err;
+}
+
+static enum fc_err run(struct search *search)
+{
+    const struct fc_call *call = search->call;
+    enum fc_err err = FC_OK;
     if (call->view_count == 0) /* else it was done before the views were updated */
         fc_service_refresh_offers(call->service);
-    enum fc_err err = fc_query_has_field(query, FC_QUERY_CONFORMS)
-                          ? fc_service_judge_pending(call->service)
-                          : FC_OK;
+    const enum fc_sentence_use use = search->arguments.sentence;
+    if (use == FC_SENTENCE_READ ||
+        (use == FC_SENTENCE_NOTED && looks_like_sentence(search->arguments.text)))
+        err = read_sentence(search);
     if (err == FC_OK)
-        err = fc_query_run_with(call->replica, call->views, call->view_count, query, &result);
-    if (err == FC_E_MISSING)
-        err = explain_index(call);
-    if (err != FC_OK) {
-        explain(call, err);
+        err = build_query(search);
+    if (err == FC_OK && search->arguments.form == FC_SEARCH_READING)
+        return answer_reading(search);
+    if (err == FC_OK && fc_query_has_field(&search->query, FC_QUERY_CONFORMS))
+        err = fc_service_judge_pending(call->service);
+    if (err != FC_OK)
         return err;
-    }
-    err = fc_signature_of_hits(call->replica, call->views, result, call->now_ms, standings);
-    if (err == FC_OK)
-        put_result(&call->body, query, result, standings);
-    fc_query_result_destroy(result);
-    return err;
+    return search->arguments.form == FC_SEARCH_CSV ? answer_csv(search) : answer_hits(search);
 }
 
-static enum fc_err parse(struct fc_call *call, struct fc_query *query, struct fc_span text)
-{
-    struct fc_query_fault fault;
-    enum fc_err err = fc_call_ready(call);
-    if (err == FC_OK && fc_query_parse(query, text, &fault) != FC_OK) {
-        fc_call_say(call, "%s", fault.text);
-        err = FC_E_ARG;
-    }
-    return err;
-}
-
-/* Reads what fc_search_request_pack wrote. */
 enum fc_err fc_service_search(struct fc_call *call)
 {
-    struct fc_query query;
-    fc_query_init(&query);
-    query.now_ms = call->now_ms;
-    struct fc_span text = fc_unpack_str(&call->in, FC_REQUEST_BYTES_MAX);
-    query.limit = (uint32_t)fc_unpack_uint(&call->in, FC_QUERY_LIMIT_MAX);
-    query.facets = (uint32_t)fc_unpack_uint(&call->in, FC_FACETS_ALL);
-    query.attributes = (uint32_t)fc_unpack_uint(&call->in, FC_ATTRIBUTES_ALL);
-    query.cursor = fc_unpack_str(&call->in, FC_QUERY_CURSOR_BYTES_MAX);
-    struct fc_span language = fc_unpack_str(&call->in, sizeof query.language - 1);
-    bool demanded = fc_unpack_uint(&call->in, 1) == 1;
-    query.together = fc_unpack_uint(&call->in, 1) == 1;
-    query.hide_supporting = fc_unpack_uint(&call->in, 1) == 1;
-    query.collapse = (enum fc_collapse)fc_unpack_uint(&call->in, FC_COLLAPSE_AUTO);
-    uint32_t declined = fc_unpack_array(&call->in, 0, FC_QUERY_DECLINED_MAX);
-    enum fc_err err = call->in.err;
-    for (uint32_t i = 0; i < declined && err == FC_OK; i++)
-        err = fc_query_decline(&query, fc_unpack_str(&call->in, FC_QUERY_TEXT_BYTES_MAX));
-    if (err == FC_OK)
-        err = parse(call, &query, text);
-    if (err != FC_OK)
-        return err;
-    if (language.len > 0)
-        memcpy(query.language, language.data, language.len);
-    if (demanded)
-        fc_query_demand(&query);
-    return run(call, &query);
-}
-
-static void show_progress(void *ctx, const struct fc_index_progress *at)
-{
-    const struct fc_service *service = ctx;
-    if (service->progress)
-        service->progress(service->progress_ctx, at->done, at->total);
-}
-
-/* A running node is told to make it, and does so a part at a time. */
-static enum fc_err make_index(struct fc_call *call)
-{
-    struct fc_private_views *views = call->service->private_views;
-    bool running = call->service->core != NULL;
-    enum fc_err err = running ? fc_replica_index_renew(call->replica)
-                              : fc_replica_reindex(call->replica, show_progress, call->service);
-    if (err == FC_OK)
-        err = fc_service_catch_up_offers(call->service);
-    if (err == FC_OK && views)
-        err = fc_private_views_reindex(views);
-    return err == FC_OK && views && !running ? fc_private_views_catch_up(views) : err;
-}
-
-enum fc_err fc_service_index_renewal(struct fc_call *call)
-{
-    const struct fc_service *service = call->service;
+    struct search search = {.call = call,
+                            .readable = {call->replica, call->views, call->view_count}};
+    fc_search_arguments_unpack(&call->in, &search.arguments);
     enum fc_err err = fc_call_ready(call);
     if (err != FC_OK)
         return err;
-    const bool filling = fc_replica_index_renewal(call->replica) == FC_RENEWAL_FILLING;
-    err = service->index_fault != FC_OK ? service->index_fault : service->store_fault;
-    if (err != FC_OK && (filling || fc_replica_index_state(call->replica) != FC_INDEX_READY)) {
-        fc_call_say(call,
-                    "the node cannot write the index now; it will go on by itself when it can");
-        return err;
-    }
-    struct fc_index_progress at;
-    err = fc_replica_renewal_progress(call->replica, &at);
-    fc_pack_array(&call->body, 3);
-    fc_pack_uint(&call->body, filling);
-    fc_pack_uint(&call->body, at.done);
-    fc_pack_uint(&call->body, at.total);
-    return err;
-}
-
-/* In transactions of its own: none is open while a verb that does not write is answered. */
-enum fc_err fc_service_reindex(struct fc_call *call)
-{
-    struct fc_digest digest;
-    enum fc_err err = fc_call_ready(call);
-    if (err != FC_OK)
-        return err;
-    if (fc_replica_writing(call->replica))
-        return FC_E_AGAIN;
-    call->service->index_fault = FC_OK; /* it may be older than the remedy */
-    err = make_index(call);
-    if (err == FC_OK)
-        err = fc_replica_digest(call->replica, &digest);
-    if (err == FC_OK) {
-        fc_pack_array(&call->body, 1);
-        fc_pack_uint(&call->body, digest.entries);
-    }
+    (void)snprintf(search.language, sizeof search.language, "%.*s",
+                   FC_SPAN_ARGS(search.arguments.language));
+    fc_languages_read(search.arguments.language, nullptr, search.languages);
+    err = run(&search);
+    if (err == FC_E_MISSING)
+        err = explain_index(call);
+    explain(call, err);
+    fc_search_reading_destroy(search.reading);
     return err;
 }

@@ -20,28 +20,43 @@
 #include "store/derived/offers/lookup.h"
 #include "store/index/postings/observer.h"
 #include "store/search/run/query.h"
+#include "store/util/field_table.h"
 
 enum {
     BATCH_ENTRIES = 24, /* entries tested per search: their keys must fit in the query */
     REQUEST_ENTRIES_MAX = 10 * BATCH_ENTRIES, /* entries per request */
-    CONTENT_WAIT_MS = 60 * 1000,              /* wait for a new entry's content, then skip it */
+    CURSOR_BYTES = 96,
+    CONTENT_WAIT_MS = 60 * 1000, /* wait for a new entry's content, then skip it */
 };
 
 struct subscription {
     struct fc_call *call;
     struct fc_query query;                    /* what is searched for */
+    uint64_t epoch;                           /* of the arrivals, with the tag of arrival_tags.h */
     struct fc_news_mark mark;                 /* the position in the arrivals */
     struct fc_offer_changes_position changes; /* the position in the changes of assembled offers */
     /* The entries of the current batch, which have yet to be tested. */
     struct {
         struct fc_hash participant, key_hash;
     } candidates[BATCH_ENTRIES];
-    /* The numbers of `candidates`, of arrivals examined in this request, and of `matches`. */
-    uint32_t count, examined_count, match_count;
-    struct fc_buf matches; /* packed [participant, key hash] pairs */
+    uint32_t count, examined_count; /* of `candidates`, and of the arrivals in this request */
+    struct fc_json *matches;        /* the answer's open array */
     /* `more` tells the client that further entries are ready. `has_pending_offers` is set if any
      * offer awaits assembly. */
     bool more, has_pending_offers;
+};
+
+/* The client's cursor is these members, packed and in hexadecimal. */
+#define MEMBER(kind, member, max) FC_MEMBER_OF(kind, struct subscription, member, max)
+static const struct fc_member cursor_members[] = {
+    MEMBER(FC_MEMBER_UINT, epoch, UINT64_MAX),
+    MEMBER(FC_MEMBER_UINT, mark.index, UINT64_MAX),
+    MEMBER(FC_MEMBER_UINT, mark.version, UINT64_MAX),
+    MEMBER(FC_MEMBER_FIXED, mark.key_hash, 0),
+    MEMBER(FC_MEMBER_UINT, changes.epoch, UINT64_MAX),
+    MEMBER(FC_MEMBER_UINT, changes.serial, UINT32_MAX),
+    MEMBER(FC_MEMBER_UINT, changes.index, UINT32_MAX),
+    {},
 };
 
 /* Whether the entry is among the hits. A partial hit matches only some of the query's words, and
@@ -80,10 +95,10 @@ static enum fc_err match_candidates(struct subscription *subscription)
         const struct fc_hash *participant = &subscription->candidates[i].participant;
         const struct fc_hash *key_hash = &subscription->candidates[i].key_hash;
         if (is_found(result, participant, key_hash)) {
-            fc_pack_array(&subscription->matches, 2);
-            fc_pack_bin(&subscription->matches, fc_span(participant->b, 32));
-            fc_pack_bin(&subscription->matches, fc_span(key_hash->b, 32));
-            subscription->match_count++;
+            fc_json_object(subscription->matches, nullptr);
+            fc_json_hash(subscription->matches, "participant", participant);
+            fc_json_hash(subscription->matches, "key_hash", key_hash);
+            fc_json_end(subscription->matches);
         }
     }
     fc_query_result_destroy(result);
@@ -224,10 +239,31 @@ static enum fc_err examine_arrivals(struct subscription *subscription)
     return err == FC_E_CLOSED ? FC_OK : err;
 }
 
-/* Reads the arguments [query, epoch, index, version, key hash, changes]. The middle four are the
- * client's position in the arrival log. The last one is its position in the list of
- * changed offers. */
-static enum fc_err read_request(struct subscription *subscription, uint64_t *epoch)
+/* An empty cursor leaves the positions at zero, which means "from now on". */
+static enum fc_err read_cursor(struct subscription *subscription, struct fc_span hex)
+{
+    uint8_t packed[CURSOR_BYTES];
+    struct fc_unpack in;
+    if (hex.len == 0)
+        return FC_OK;
+    if (!fc_span_unhex(hex, packed, hex.len / 2))
+        return FC_E_FORMAT;
+    fc_unpack_init(&in, fc_span(packed, hex.len / 2));
+    fc_fields_unpack(&in, cursor_members, subscription);
+    return fc_unpack_end(&in);
+}
+
+static enum fc_err write_cursor(const struct subscription *subscription, struct fc_json *json)
+{
+    struct fc_buf packed = {};
+    fc_fields_pack(&packed, cursor_members, subscription);
+    fc_json_hex(json, "cursor", packed.data, packed.len);
+    const enum fc_err err = fc_buf_check(&packed);
+    fc_buf_finish(&packed);
+    return err;
+}
+
+static enum fc_err read_request(struct subscription *subscription)
 {
     struct fc_call *call = subscription->call;
     struct fc_query_fault error;
@@ -236,16 +272,10 @@ static enum fc_err read_request(struct subscription *subscription, uint64_t *epo
     subscription->query.now_ms = call->now_ms;
 
     struct fc_span text = fc_unpack_str(&call->in, FC_REQUEST_BYTES_MAX);
-    *epoch = fc_unpack_uint(&call->in, UINT64_MAX);
-    subscription->mark.index = fc_unpack_uint(&call->in, UINT64_MAX);
-    subscription->mark.version = fc_unpack_uint(&call->in, UINT64_MAX);
-    subscription->mark.key_hash = fc_message_get_hash(&call->in);
-    fc_unpack_array(&call->in, 3, 3);
-    subscription->changes.epoch = fc_unpack_uint(&call->in, UINT64_MAX);
-    subscription->changes.serial = (uint32_t)fc_unpack_uint(&call->in, UINT32_MAX);
-    subscription->changes.index = (uint32_t)fc_unpack_uint(&call->in, UINT32_MAX);
-
+    const struct fc_span cursor = fc_unpack_str(&call->in, 2 * (size_t)CURSOR_BYTES);
     enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK)
+        err = read_cursor(subscription, cursor);
     if (err == FC_OK && fc_query_parse(&subscription->query, text, &error) != FC_OK) {
         fc_call_say(call, "%s", error.text);
         err = FC_E_ARG;
@@ -281,19 +311,17 @@ static enum fc_err correct_position(struct subscription *subscription, uint64_t 
     return FC_OK;
 }
 
-/* Handles NEWS. The response is [epoch, index, version, key hash, more, matches, changes], where
- * the first four and the last are the new positions. The epoch includes the position's tag
- * (arrival_tags.h). */
 enum fc_err fc_service_news(struct fc_call *call)
 {
-    struct subscription subscription = {.call = call};
-    uint64_t epoch;
-    enum fc_err err = read_request(&subscription, &epoch);
+    struct fc_json *json = fc_call_json(call);
+    struct subscription subscription = {.call = call, .matches = json};
+    enum fc_err err = read_request(&subscription);
     if (err == FC_OK)
-        err = correct_position(&subscription, epoch);
+        err = correct_position(&subscription, subscription.epoch);
     if (err != FC_OK)
         return err;
 
+    fc_json_array(json, "matches");
     /* While the search index is being rebuilt, the position stays where it is. */
     if (fc_replica_index_state(call->replica) == FC_INDEX_READY)
         err = examine_arrivals(&subscription);
@@ -301,23 +329,9 @@ enum fc_err fc_service_news(struct fc_call *call)
         err = examine_changed_offers(&subscription);
     if (err == FC_OK)
         err = match_candidates(&subscription);
+    fc_json_end(json);
+    fc_json_bool(json, "more", subscription.more);
     if (err == FC_OK)
-        err = fc_arrival_tagged_epoch(call->replica, subscription.mark.index, &epoch);
-
-    fc_pack_array(&call->body, 7);
-    fc_pack_uint(&call->body, epoch);
-    fc_pack_uint(&call->body, subscription.mark.index);
-    fc_pack_uint(&call->body, subscription.mark.version);
-    fc_pack_bin(&call->body, fc_span(subscription.mark.key_hash.b, 32));
-    fc_pack_uint(&call->body, subscription.more);
-    fc_pack_array(&call->body, subscription.match_count);
-    fc_buf_append(&call->body, subscription.matches.data, subscription.matches.len);
-    fc_pack_array(&call->body, 3);
-    fc_pack_uint(&call->body, subscription.changes.epoch);
-    fc_pack_uint(&call->body, subscription.changes.serial);
-    fc_pack_uint(&call->body, subscription.changes.index);
-    if (err == FC_OK)
-        err = fc_buf_check(&subscription.matches);
-    fc_buf_finish(&subscription.matches);
-    return err;
+        err = fc_arrival_tagged_epoch(call->replica, subscription.mark.index, &subscription.epoch);
+    return err == FC_OK ? write_cursor(&subscription, json) : err;
 }

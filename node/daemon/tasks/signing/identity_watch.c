@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "node/control/rpc/labels/labels.h"
+#include "node/control/reports/labels.h"
 #include "node/state/home/known_identities.h"
 #include "store/core/ledger/traits.h"
 #include "store/derived/offers/issuers/identities.h"

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "node/control/render/label_text.h"
-#include "node/control/rpc/labels/labels.h"
+#include "node/control/reports/labels.h"
 
 enum { MINUTE_MS = 60 * 1000, HOUR_MS = 60 * MINUTE_MS, DAY_MS = 24 * HOUR_MS };
 

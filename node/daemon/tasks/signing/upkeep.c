@@ -264,13 +264,13 @@ static enum fc_err keep_checkpoints(struct fc_upkeep *upkeep, uint64_t now_ms)
 /* Entries stay when a certificate has ended, so nobody would notice. */
 static void tell_endings(struct fc_upkeep *upkeep, uint64_t now_ms)
 {
-    struct fc_message_ending endings[FC_MESSAGE_ENDINGS_MAX];
+    struct fc_status_ending endings[FC_STATUS_ENDINGS_MAX];
     char text[FC_EXPIRY_TEXT_BYTES];
     if (now_ms < upkeep->ending_next_ms) {
         return;
     }
     uint64_t total = fc_service_endings(upkeep->service, now_ms, endings);
-    for (size_t i = 0; i < total && i < FC_MESSAGE_ENDINGS_MAX; i++) {
+    for (size_t i = 0; i < total && i < FC_STATUS_ENDINGS_MAX; i++) {
         fc_log_say(upkeep->log, FC_LOG_WARNING,
                    "the certificate of %.*s %s: governors can renew it with fedcat review",
                    (int)endings[i].name.len, (const char *)endings[i].name.data,

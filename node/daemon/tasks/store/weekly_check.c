@@ -3,6 +3,7 @@
 #include "node/os/clock.h"
 #include "node/state/home/state_file.h"
 #include "store/maintenance/slow_check.h"
+#include "store/util/json/members.h"
 
 enum {
     FILE_BYTES = 4096,
@@ -27,10 +28,10 @@ void fc_weekly_check_init(struct fc_weekly_check *check, const struct fc_home *h
     *check = (struct fc_weekly_check){.home = home};
     if (fc_state_file_load(fc_home_path(home, file_name), FILE_BYTES, &file) != FC_OK)
         return;
-    const uint64_t stage = fc_state_file_number(file, "stage");
+    const uint64_t stage = fc_json_uint_of(file, "stage");
     check->stage = stage <= FC_WEEKLY_REST ? (enum fc_weekly_stage)stage : FC_WEEKLY_IDLE;
-    check->started_ms = fc_state_file_number(file, "started_ms");
-    check->known_since_ms = fc_state_file_number(file, "since_ms");
+    check->started_ms = fc_json_uint_of(file, "started_ms");
+    check->known_since_ms = fc_json_uint_of(file, "since_ms");
     read_hash(file, "participant", &check->position.participant);
     read_hash(file, "key_hash", &check->position.key_hash);
     fc_json_free(file);

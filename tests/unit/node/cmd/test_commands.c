@@ -111,13 +111,13 @@ static void completion_knows_what_may_follow(void **state)
     COMMANDS_HOLD(*state, cases);
 }
 
-/* Completion reads the subcommands from the usage line, which must therefore name them all. */
+/* The table of subcommands must name all that the command accepts. */
 static void each_subcommand_is_completed(void **state)
 {
     struct command_shell *shell = *state;
     for (const struct fc_command_entry *at = fc_commands; at->command; at++) {
         char line[200], expected[200];
-        if (!at->command->args || !strpbrk(at->command->args, "abcdefghijklmnopqrstuvwxyz"))
+        if (!at->command->subcommands)
             continue;
         snprintf(line, sizeof line, "%s earthquake", at->command->name);
         assert_int_equal(command_run(shell, nullptr, line), FC_EXIT_USAGE);
@@ -129,6 +129,57 @@ static void each_subcommand_is_completed(void **state)
         for (const char *word = strtok(expected, ", "); word; word = strtok(nullptr, ", "))
             if (strcmp(word, "or") != 0 && !strstr(shell->out, word))
                 fail_msg("%s %s is not completed", at->command->name, word);
+    }
+}
+
+static void help_of_a_subcommand_has_only_its_options(void **state)
+{
+    struct command_shell *shell = *state;
+    static const char *const ways[] = {"help source add", "source add --help",
+                                       "source --home x -h add https://data.example/"};
+    for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++) {
+        assert_int_equal(command_run(shell, nullptr, ways[i]), 0);
+        assert_non_null(strstr(shell->out, "--every"));
+        assert_null(strstr(shell->out, "--anew"));
+        assert_null(strstr(shell->out, "With add"));
+        assert_non_null(strstr(shell->out, "\nCommon options: --home=DIR --json --quiet "));
+    }
+    assert_int_equal(command_run(shell, nullptr, "help rules issuer"), 0);
+    assert_non_null(strstr(shell->out, "issuer remove ISSUER"));
+    assert_null(strstr(shell->out, "--max-age"));
+    assert_int_equal(command_run(shell, nullptr, "help rules issuer list"), 0);
+    assert_null(strstr(shell->out, "--scheme"));
+    assert_int_equal(command_run(shell, nullptr, "help source"), 0);
+    assert_non_null(strstr(shell->out, "--anew"));
+}
+
+static bool lists_option(const struct fc_subcommand *subcommand, const char *name)
+{
+    for (struct fc_span rest = fc_span_str(subcommand->options); rest.len > 0;)
+        if (fc_span_eq(fc_span_take(&rest, ' '), fc_span_str(name)))
+            return true;
+    return false;
+}
+
+static void subcommands_list_each_option_and_no_other(void **)
+{
+    for (const struct fc_command_entry *at = fc_commands; at->command; at++) {
+        const struct fc_command *command = at->command;
+        size_t names = 0, known = 0;
+        if (!command->subcommands)
+            continue;
+        for (const struct fc_option *option = command->options; option->kind; option++) {
+            const size_t before = known;
+            for (const struct fc_subcommand *it = command->subcommands; it->form; it++)
+                known += option->name && lists_option(it, option->name);
+            if (option->name && !(option->flags & OPTION_HIDDEN) && known == before)
+                fail_msg("no subcommand of %s lists --%s", command->name, option->name);
+        }
+        for (const struct fc_subcommand *it = command->subcommands; it->form; it++)
+            for (struct fc_span rest = fc_span_str(it->options); rest.len > 0; names++)
+                (void)fc_span_take(&rest, ' ');
+        if (names != known)
+            fail_msg("a subcommand of %s lists an unknown option", command->name);
     }
 }
 
@@ -358,6 +409,10 @@ int main(void)
         cmocka_unit_test_setup_teardown(completion_knows_what_may_follow, command_setup,
                                         command_teardown),
         cmocka_unit_test_setup_teardown(each_subcommand_is_completed, command_setup,
+                                        command_teardown),
+        cmocka_unit_test_setup_teardown(help_of_a_subcommand_has_only_its_options, command_setup,
+                                        command_teardown),
+        cmocka_unit_test_setup_teardown(subcommands_list_each_option_and_no_other, command_setup,
                                         command_teardown),
         cmocka_unit_test_setup_teardown(without_a_node_it_is_said_what_makes_one, command_setup,
                                         command_teardown),

@@ -237,13 +237,13 @@ static enum fc_err own_offer(struct world *world, const char *key, struct fc_own
 static uint64_t key_count(struct world *world, const char *group)
 {
     struct fc_buf arguments = {};
-    struct fc_unpack body;
     fc_pack_array(&arguments, 2);
     fc_message_put_hash(&arguments, &world->home.party.id);
     fc_pack_str(&arguments, fc_span_str(group));
-    assert_int_equal(fc_test_home_call(&world->home, FC_VERB_GROUP, &arguments, &body), FC_OK);
-    fc_unpack_array(&body, 2, 2);
-    return fc_unpack_uint(&body, UINT32_MAX);
+    struct fc_json_value *answer = fc_test_home_answer(&world->home, FC_VERB_GROUP, &arguments);
+    const uint64_t count = fc_json_uint_of(answer, "keys");
+    fc_json_free(answer);
+    return count;
 }
 
 static enum fc_status public_status(struct world *world, const char *key)

@@ -316,26 +316,24 @@ static void what_is_dated_ahead_is_told(void **state)
 {
     static const uint64_t year_ms = 365ull * 86400000;
     struct fc_test_home *home = *state;
-    struct fc_message_status status;
-    struct fc_unpack body;
     struct prepared next;
     uint32_t ops;
     assert_int_equal(put(home, "urn:a", "{}", &ops), FC_OK);
-    assert_int_equal(fc_test_home_call(home, FC_VERB_STATUS, NULL, &body), FC_OK);
-    fc_message_get_status(&body, &status);
-    assert_int_equal(status.held_back.feeds, 0);
+    struct fc_json_value *status = fc_test_home_answer(home, FC_VERB_STATUS, NULL);
+    assert_false(fc_json_has(status, "held_back_until"));
+    fc_json_free(status);
     home->now_ms += year_ms;
     assert_int_equal(put(home, "urn:b", "{}", &ops), FC_OK);
     home->now_ms -= year_ms;
     prepare(home, "urn:c", "{}", &next);
     assert_int_equal(submit(home, &next, &home->party.feed.secret), FC_OK);
-    assert_int_equal(fc_test_home_call(home, FC_VERB_STATUS, NULL, &body), FC_OK);
-    fc_message_get_status(&body, &status);
-    assert_int_equal(fc_unpack_end(&body), FC_OK);
-    assert_int_equal(status.held_back.feeds, 1);
-    assert_int_equal(status.held_back.version, fc_version_make(1, 3));
-    assert_true(fc_hash_eq(&status.held_back.participant, &home->party.id));
-    uint64_t wait_ms = status.held_back.until_ms - status.now_ms;
+    status = fc_test_home_answer(home, FC_VERB_STATUS, NULL);
+    const struct fc_json_value *details = fc_json_get(status, FC_ANSWER_DETAILS);
+    assert_int_equal(fc_json_uint_of(status, "feeds_held_back"), 1);
+    assert_string_equal(fc_json_text_of(details, "held_back_version"), "1.3");
+    assert_string_equal(fc_json_text_of(details, "held_back_feed"), fc_hex_of(&home->party.id));
+    uint64_t wait_ms = fc_json_time_of(status, "held_back_until") - fc_json_time_of(status, "now");
+    fc_json_free(status);
     assert_in_range(wait_ms, year_ms - FC_SKEW_MS - 60000, year_ms);
     prepared_finish(&next);
 }
@@ -510,28 +508,27 @@ static void local_decisions(void **state)
 static void what_a_node_says_of_itself(void **state)
 {
     struct fc_test_home *home = *state;
-    struct fc_message_status status;
     struct fc_unpack body;
     struct fc_buf arguments = {0};
     uint32_t ops;
     assert_int_equal(put(home, "urn:a", "{}", &ops), FC_OK);
-    assert_int_equal(fc_test_home_call(home, FC_VERB_STATUS, NULL, &body), FC_OK);
-    fc_message_get_status(&body, &status);
-    assert_int_equal(fc_unpack_end(&body), FC_OK);
-    assert_false(status.running);
-    assert_int_equal(status.digest.entries, 1);
-    assert_int_equal(status.participants, 1);
-    assert_int_equal(status.charter_version, 1);
-    assert_int_equal(status.newest_ms, home->now_ms - 1000);
-    assert_true(fc_key_eq(&status.node_key, &home->party.node.pub));
-    assert_true(fc_hash_eq(&status.federation, &home->fed.id));
+    struct fc_json_value *status = fc_test_home_answer(home, FC_VERB_STATUS, NULL);
+    assert_string_equal(fc_json_text_of(status, "sync"), "not running");
+    assert_int_equal(fc_json_uint_of(status, "entries"), 1);
+    assert_int_equal(fc_json_uint_of(status, "participants"), 1);
+    assert_int_equal(fc_json_uint_of(status, "charter_version"), 1);
+    assert_int_equal(fc_json_time_of(status, "newest_signed") / 1000, home->now_ms / 1000 - 1);
+    assert_string_equal(fc_json_text_of(status, "node_key"), fc_hex_of(&home->party.node.pub));
+    assert_string_equal(fc_json_text_of(status, "federation"), fc_hex_of(&home->fed.id));
 
-    assert_int_equal(fc_test_home_call(home, FC_VERB_PEERS, NULL, &body), FC_OK);
-    assert_int_equal(fc_unpack_array(&body, 0, 9), 0);
-    assert_int_equal(fc_test_home_call(home, FC_VERB_DIGEST, NULL, &body), FC_OK);
-    fc_unpack_array(&body, 4, 4);
-    struct fc_hash digest = fc_message_get_hash(&body);
-    assert_true(fc_hash_eq(&digest, &status.digest.hash));
+    struct fc_json_value *answer = fc_test_home_answer(home, FC_VERB_PEERS, NULL);
+    assert_int_equal(fc_json_kind(fc_json_get(answer, "peers")), FC_JSON_ARRAY);
+    assert_int_equal(fc_json_count(fc_json_get(answer, "peers")), 0);
+    fc_json_free(answer);
+    answer = fc_test_home_answer(home, FC_VERB_DIGEST, NULL);
+    assert_string_equal(fc_json_get_text(answer, "digest"), fc_json_text_of(status, "digest"));
+    fc_json_free(answer);
+    fc_json_free(status);
 
     fc_pack_array(&arguments, 1);
     fc_pack_uint(&arguments, 0);
@@ -542,9 +539,6 @@ static void what_a_node_says_of_itself(void **state)
     fc_pack_array(&arguments, 1);
     fc_pack_uint(&arguments, 2);
     assert_int_equal(fc_test_home_call(home, FC_VERB_CHARTER, &arguments, &body), FC_E_MISSING);
-    fc_pack_array(&arguments, 1);
-    fc_message_put_hash(&arguments, &home->party.certificate_hash);
-    assert_int_equal(fc_test_home_call(home, FC_VERB_RECORD, &arguments, &body), FC_OK);
 
     /* the arrival log: charter, certificate, head; resumable */
     fc_pack_array(&arguments, 3);
@@ -558,11 +552,10 @@ static void what_a_node_says_of_itself(void **state)
     const char *announced[] = {"tcp://node.example:7400"};
     home->service.announced = announced;
     home->service.announced_count = 1;
-    assert_int_equal(fc_test_home_call(home, FC_VERB_BOOTSTRAP, NULL, &body), FC_OK);
-    fc_unpack_array(&body, 3, 3);
-    struct fc_hash federation = fc_message_get_hash(&body);
-    assert_true(fc_hash_eq(&federation, &home->fed.id));
-    assert_int_equal(fc_unpack_array(&body, 0, 9), 1);
+    answer = fc_test_home_answer(home, FC_VERB_BOOTSTRAP, NULL);
+    assert_string_equal(fc_json_text_of(answer, "federation"), fc_hex_of(&home->fed.id));
+    assert_int_equal(fc_json_count(fc_json_get(answer, "nodes")), 1);
+    fc_json_free(answer);
 }
 
 static void proofs_history_verification(void **state)
@@ -619,7 +612,7 @@ static void nonsense_is_answered(void **state)
     for (int verb = FC_VERB_DIGEST + 1; verb <= FC_VERB_HUBS; verb++) {
         for (size_t i = 0; i < 6; i++) {
             struct fc_buf arguments = {0};
-            if ((verb == FC_VERB_BOOTSTRAP || verb == FC_VERB_HUBS ||
+            if ((verb == FC_VERB_BOOTSTRAP || verb == FC_VERB_HUBS || verb == FC_VERB_SNAPSHOT ||
                  verb == FC_VERB_BOOTSTRAP_REPORT || verb == FC_VERB_INDEX_RENEWAL) &&
                 i == 1) {
                 continue; /* it takes no arguments */

@@ -56,21 +56,15 @@ static void ask(struct fc_http_call *call)
     fc_http_ask(call, FC_VERB_STATUS, fc_span("\x90", 1), answered);
 }
 
-static void looked(struct fc_http_call *call, enum fc_err code, struct fc_span text,
-                   struct fc_span body)
+static void looked(struct fc_http_call *call, const struct fc_service *node)
 {
-    struct fc_message_status status = {0};
-    struct fc_unpack in;
-    fc_unpack_init(&in, body);
-    if (body.len > 1) /* the test's daemon says less */
-        fc_message_get_status(&in, &status);
-    fc_http_set(call, "Started", status.started_ms == 77 ? "as the daemon left it" : "not told");
-    answered(call, code, text, body);
+    fc_http_set(call, "Started", node->started_ms == 77 ? "as the daemon left it" : "anew");
+    fc_http_reply_static(call, 200, "text/plain", fc_span_str("looked\n"));
 }
 
 static void look(struct fc_http_call *call)
 {
-    fc_http_look(call, FC_VERB_STATUS, looked);
+    fc_http_look(call, looked);
 }
 
 static void woken(struct fc_http_call *call)
@@ -281,6 +275,10 @@ static void answer(void *ctx, struct fc_span request, struct fc_buf *response)
 {
     struct world *world = ctx;
     assert_true(request.len > 0);
+    enum fc_verb verb;
+    if (fc_service_parse(request, &verb, &(struct fc_span){0}) == FC_OK && verb == FC_VERB_SNAPSHOT)
+        fc_snapshots_leave(world->snapshots, &(struct fc_service){.replica = world->replica},
+                           fc_clock_mono_us());
     world->served++;
     if (world->awaited_fd > 0)
         (void)poll(&(struct pollfd){.fd = world->awaited_fd, .events = POLLIN}, 1,
@@ -449,7 +447,7 @@ static void what_a_node_says_of_itself_waits_for_no_daemon(void **state)
     int fd = send_request(world, request);
     be_daemon(world, 1);
     assert_int_equal(read_answer(fd, text), 200);
-    assert_non_null(strstr(text, "Started: not told"));
+    assert_non_null(strstr(text, "Started: anew"));
 }
 
 static void what_was_not_begun_is_never_begun(void **state)

@@ -10,7 +10,6 @@
 #include <string.h>
 
 #include "node/http/v1/search_body.h"
-#include "node/http/v1/search_form.h"
 
 static struct fc_search_body body;
 static char fault[FC_SEARCH_FAULT_BYTES];

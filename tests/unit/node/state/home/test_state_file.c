@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 
 #include "node/state/home/state_file.h"
+#include "store/util/json/members.h"
 #include "store/util/os/file.h"
 #include "tests/support/tempdir.h"
 
@@ -34,8 +35,8 @@ static void saving_replaces_bytes_and_mode(void **state)
     assert_int_equal(fc_file_read(path, 100, &bytes), FC_OK);
     assert_true(fc_span_eq(fc_buf_span(&bytes), fc_span_str("{\"n\":384}")));
     assert_int_equal(fc_state_file_load(path, 100, &value), FC_OK);
-    assert_int_equal(fc_state_file_number(value, "n"), 0600);
-    assert_int_equal(fc_state_file_number(value, "absent"), 0);
+    assert_int_equal(fc_json_uint_of(value, "n"), 0600);
+    assert_int_equal(fc_json_uint_of(value, "absent"), 0);
     fc_json_free(value);
     fc_buf_finish(&bytes);
 }
