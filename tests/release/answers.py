@@ -3,6 +3,7 @@
     answers.py PROGRAM ADDRESS keep FILE       writes what it answers
     answers.py PROGRAM ADDRESS compare FILE    says what of that is missing now, and ends with 1
 
+With the ADDRESS "commands", only the commands run, and must also print the same values as before.
 Requests under /v1/account carry the token in GOVERNOR_TOKEN or ADMIN_TOKEN.
 """
 
@@ -176,7 +177,7 @@ $ rules mirror list
 $ rules identity list
 $ search vcpu:>=8 sort:monthly --facets=all
 $ search vcpu:stated --collapse=service
-$ search origin:copy
+$ search origin:copy sort:name
 $ get https://solo.example/machines/e8
 $ import list.json --base urn:list: --from https://list.example/prices --dry-run
 $ recover PARTICIPANT --dry-run
@@ -185,7 +186,30 @@ $ recover PARTICIPANT --dry-run
 $ search --interpret "8 vCPU under 100 euros a month"
 $ search Riverton --supporting
 $ repair --dry-run
+$ peers
+$ list --reader PARTICIPANT
+$ search four
+$ search --reader PARTICIPANT four --facets=all
+$ get https://offers.example/four
+$ search vcpu:stated currency:USD --limit 3
+$ search conforms:no
+$ node list
+$ source list
+$ applications
+$ audit
+$ notify list
 """
+# The places of a command's answer that depend on the moment, or on the index, which is rebuilt.
+VOLATILE = {
+    "clock": "time",
+    "get": r"feed\.age_ms",
+    "participants": "age_ms",
+    "search": "next",
+    "status": "now|started",
+}
+# Answers that were corrected on purpose. A price list's size abroad no longer states a transfer of
+# personal data, because its site counts.
+CORRECTED = {"import": "changed|unchanged"}
 
 
 def run(program, line):
@@ -273,6 +297,27 @@ def missing(then, now):
             yield f"{place} was {json.dumps(value)[:60]} and is {' or '.join(there[place])}"
 
 
+def differences(then, now, place=""):
+    """Each place that has another value now. Objects may have new members."""
+    if isinstance(then, dict) and isinstance(now, dict):
+        for name, part in then.items():
+            yield from differences(part, now.get(name), f"{place}.{name}")
+    elif isinstance(then, list) and isinstance(now, list) and len(then) == len(now):
+        if place.endswith(".values"):  # equal counts of a facet come in the index's order
+            then, now = (sorted(values, key=lambda it: (-it["count"], it["value"]))
+                         for values in (then, now))
+        for part, other in zip(then, now):
+            yield from differences(part, other, f"{place}[]")
+    elif then != now:
+        yield place, f"{place} was {json.dumps(then)[:200]} and is {json.dumps(now)[:200]}"
+
+
+def changed_values(line, then, now):
+    may_differ = (VOLATILE | CORRECTED).get(line.split()[1], "")
+    return [f"{line}: {text}" for place, text in differences(then, now)
+            if not re.fullmatch(rf"\[]\.({may_differ})", place)]
+
+
 def metrics(text):
     """The names of a page of metrics."""
     return {line.split("{")[0].split(" ")[0]: 0
@@ -281,11 +326,14 @@ def metrics(text):
 
 def main():
     program, address, command, path = sys.argv[1:]
-    known = ids(address)
+    runs_commands = address == "commands"
+    if runs_commands:
+        known = {"PARTICIPANT": run(program, "$ status")[2][0]["operator"]}
+    else:
+        known = ids(address)
     lines = [re.sub("|".join(known), lambda word: known[word[0]], line)
-             for line in ASKED.split("\n") if line]
-    answers = {line: run(program, line) if line.startswith("$") else ask(address, line)
-               for line in lines}
+             for line in ASKED.split("\n") if line and line.startswith("$") == runs_commands]
+    answers = {line: run(program, line) if runs_commands else ask(address, line) for line in lines}
     if command == "keep":
         with open(path, "w", encoding="utf-8") as file:
             json.dump(answers, file)
@@ -304,6 +352,7 @@ def main():
             faults += [f"{line}: {one}" for one in missing(metrics(body), metrics(now[2]))]
         elif kind.endswith("json") and "openapi" not in line:
             faults += [f"{line}: {one}" for one in dict.fromkeys(missing(body, now[2]))]
+            faults += changed_values(line, body, now[2]) if runs_commands else []
     print("\n".join(faults) or f"{len(before)} answers of the release, all of it is there")
     return 1 if faults else 0
 

@@ -97,6 +97,22 @@ download() {
     said '"status":400'
 }
 
+csv_at_the_command_line() {
+    local query='vcpu:>=4'
+    curl -sG "$NODE/search.csv" --data-urlencode "q=$query" >served.csv
+    fc hub search --csv "$query" >printed.csv
+    [ "$(wc -l <printed.csv)" = 6 ] || fail "not every match: $(cat printed.csv)"
+    cmp served.csv printed.csv
+    fc hub search --csv --interpret 'at least 4 vCPU' | cmp - served.csv
+    fc hub search --csv Lynx Heron 2>out >/dev/null
+    said 'rows have only some of the words'
+    refused 2 --json fc hub search --csv --json "$query"
+
+    fc hub search --json 'cheapest server with 8 cores and 32 GB' >out || true
+    [ "$(jq -r .note_code out)" = sentence ] || fail "no note on the sentence: $(cat out)"
+    said --interpret
+}
+
 terminal() {
     at_terminal 160 'cheapest server with 8 cores and 32 GB'
     said '^Read as: '
@@ -151,4 +167,4 @@ CSV
     lacks '\(Oak\|Yew\).*owners'
 }
 
-for part in ${PART:-marks columns named download terminal inherited owners}; do "$part"; done
+for part in ${PART:-marks columns named download csv_at_the_command_line terminal inherited owners}; do "$part"; done

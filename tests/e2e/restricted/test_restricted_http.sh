@@ -60,6 +60,12 @@ declare -A sees=([a]="a1 a2 a3 a4 $public" [b]="b1 b2 b3 $public" [nobody]=$publ
 eventually 60 finds a "${sees[a]}"
 eventually 60 finds b "${sees[b]}"
 
+# A command's CSV file has restricted offers only for a reader, as the download has.
+in_csv() { grep -o '^Offer [a-z0-9]*' | cut -d ' ' -f 2 | names; }
+is "$(fc hub search --csv compute | in_csv)" "$public"
+is "$(fc hub search --csv compute --reader "Operator of other" | in_csv)" "${sees[b]}"
+is "$(ask b '/search.csv?q=compute' | in_csv)" "${sees[b]}"
+
 catalogue() { # WHO QUERY [PATH]: one page's ids
     ask "$1" "${3:-/dsp/2025-1/catalog/request}" -H 'Content-Type: application/json' -d '{
         "@context": ["https://w3id.org/dspace/2025/1/context.jsonld"],
