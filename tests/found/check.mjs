@@ -139,7 +139,8 @@ async function previews() {
 /* Every message that the server writes is there. */
 function messages() {
   const root = "../../node", all = JSON.parse(readFileSync(`${root}/web/i18n/en.json`, "utf8"));
-  for (const source of [`${root}/web/index.html`, ...readdirSync(`${root}/http/html`).map((name) => `${root}/http/html/${name}`)]) {
+  const pages = readdirSync(`${root}/http/html`, { recursive: true }).filter((name) => /\.[ch]$/.test(name));
+  for (const source of [`${root}/web/index.html`, ...pages.map((name) => `${root}/http/html/${name}`)]) {
     const words = readFileSync(source, "utf8").matchAll(/\{([a-z]+\.[\w.]+)\}|"([a-z]+\.(?:\w+\.)*(?:title|lead))"/g);
     same([...words].map((it) => it[1] ?? it[2]).filter((it) => !(it in all)), [], `${source} has messages that are not there`);
   }

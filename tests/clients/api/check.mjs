@@ -437,7 +437,7 @@ for (const id of Object.keys(asked))
 const plain = (path) => path.replaceAll(/\{\w+\*?\}/g, "{}");
 const described = new Set(operations.map(([path, method]) => `${method} ${plain(path)}`));
 let routes = 0;
-for (const name of readdirSync(sources, { recursive: true }).filter((it) => it.endsWith(".c") && (!/^http\/(?:html|i18n)\//.test(it) || it === "http/html/search_feeds.c"))) {
+for (const name of readdirSync(sources, { recursive: true }).filter((it) => it.endsWith(".c") && (!/^http\/(?:html|i18n|page)\//.test(it) || it === "http/html/search/feeds.c"))) {
   const rows = readFileSync(`${sources}/${name}`, "utf8").matchAll(/\{FC_HTTP_(\w+), "(\/[^"]*)"/g);
   for (const [, method, path] of rows) {
     routes++;
