@@ -81,7 +81,7 @@ followed() { # NUMBER
 }
 eventually 60 followed 250
 write 249 Table >"$SCRATCH/fewer.ttl"
-sed -i 's/"Table 7"/"Another table"/' "$SCRATCH/fewer.ttl"
+sed -i 's/"Table 7"/"Table 7, revised"/' "$SCRATCH/fewer.ttl"
 fc solo import "$SCRATCH/fewer.ttl" >/dev/null
 eventually 60 followed 252
 followed_once | tail -n +251 | jq -r '.kind + " " + .object' | sort >"$SCRATCH/news"
