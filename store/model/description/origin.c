@@ -166,6 +166,15 @@ void fc_origin_marks_add_identity(struct fc_origin_marks *signer, struct fc_span
     add_mark(signer, fc_span_begins(value, fc_span_str("did:")) ? SEED_IRI : SEED_DOMAIN, value);
 }
 
+bool fc_origin_is_signer(const struct fc_origin_marks *signer, struct fc_span iri,
+                         struct fc_span name)
+{
+    struct fc_origin_marks party = {};
+    add_iri(&party, iri, true);
+    add_name(&party, name);
+    return fc_offer_origin(&party, signer) == FC_OFFER_OWN;
+}
+
 enum fc_offer_origin fc_offer_origin(const struct fc_origin_marks *offer,
                                      const struct fc_origin_marks *signer)
 {

@@ -61,6 +61,10 @@ void fc_origin_marks_add_identity(struct fc_origin_marks *signer, struct fc_span
 enum fc_offer_origin fc_offer_origin(const struct fc_origin_marks *offer,
                                      const struct fc_origin_marks *signer);
 
+/* Whether the party with this IRI or name is the signer. Either may be empty. */
+bool fc_origin_is_signer(const struct fc_origin_marks *signer, struct fc_span iri,
+                         struct fc_span name);
+
 bool fc_origin_is_listed_copy(const struct fc_origin_marks *offer,
                               const struct fc_origin_marks *signer);
 

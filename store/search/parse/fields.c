@@ -78,7 +78,8 @@ bool fc_query_sort_find(struct fc_span name, enum fc_query_sort *sort)
 {
     static const char *const sorts[] = {"best",  "newest",   "oldest",    "name",
                                         "-name", "modified", "-modified", "price",
-                                        "-price", "monthly", "-monthly", NULL};
+                                        "-price", "monthly", "-monthly", "per-vcpu", "-per-vcpu",
+                                        "per-gb", "-per-gb", NULL};
     const bool descends = fc_span_has_at(name, 0, "-");
     const enum fc_attribute attribute = fc_attribute_named(fc_span_from(name, descends));
     int found = fc_span_index(name, sorts);

@@ -112,7 +112,7 @@ enum fc_collapse fc_query_collapse(const struct fc_query *query)
     if (by_service || (by_size && by_provider))
         return FC_COLLAPSE_NONE;
     /* A group's cheapest match would hide its largest or dearest. */
-    if (query->sort == FC_QUERY_MONTHLY_DOWN || query->sort >= FC_QUERY_BY_ATTRIBUTE)
+    if (query->sort == FC_QUERY_MONTHLY_DOWN || fc_sort_is_by_size(query->sort))
         return FC_COLLAPSE_NONE;
     return by_size ? FC_COLLAPSE_PROVIDER : FC_COLLAPSE_SERVICE;
 }

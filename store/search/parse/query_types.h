@@ -86,15 +86,25 @@ enum fc_query_sort {
      * without such a cost. */
     FC_QUERY_MONTHLY_UP,
     FC_QUERY_MONTHLY_DOWN,
+    /* The remaining orders are by size, and put the cheaper of two equals first. The first four are
+     * by the monthly cost of one vCPU or one GB of RAM. */
+    FC_QUERY_PER_VCPU_UP,
+    FC_QUERY_PER_VCPU_DOWN,
+    FC_QUERY_PER_GB_UP,
+    FC_QUERY_PER_GB_DOWN,
     /* Each attribute has two more values: ascending, then descending. Only quantities are sorted by. */
     FC_QUERY_BY_ATTRIBUTE,
     FC_QUERY_SORTS = FC_QUERY_BY_ATTRIBUTE + 2 * FC_ATTRIBUTES,
 };
+static inline bool fc_sort_is_by_size(enum fc_query_sort sort)
+{
+    return sort >= FC_QUERY_PER_VCPU_UP;
+}
 /* See store/search/run/steps/collapse.h. fc_query_collapse says what FC_COLLAPSE_AUTO does. */
 enum fc_collapse { FC_COLLAPSE_NONE, FC_COLLAPSE_SERVICE, FC_COLLAPSE_PROVIDER, FC_COLLAPSE_AUTO };
 bool fc_collapse_find(struct fc_span name, enum fc_collapse *collapse); /* such as "service" */
 #define FC_QUERY_SORT_NAMES                                                                        \
-    "best, newest, oldest, name, -name, modified, -modified, price, -price, monthly, -monthly, or a quantity such as ram or -vcpu"
+    "best, newest, oldest, name, -name, modified, -modified, price, -price, monthly, -monthly, per-vcpu, -per-vcpu, per-gb, -per-gb, or a quantity such as ram or -vcpu"
 bool fc_query_sort_find(struct fc_span name, enum fc_query_sort *sort); /* false: no such order */
 
 const char *fc_facet_name(enum fc_facet facet);
@@ -133,6 +143,8 @@ struct fc_query {
     uint32_t facets;       /* 1 << enum fc_facet: those to count */
     uint32_t attributes;   /* 1 << enum fc_attribute: the same */
     enum fc_collapse collapse;
+    /* If there are fewer groups than this, each lists several matches, as far as they fit. */
+    uint32_t fill_to;
     unsigned currency; /* the rank of the currency to convert monthly costs to; 0: none */
     /* Lists the entries that state nothing about this filter's fact, instead of those that pass it.
      * FC_QUERY_ANY: none. */

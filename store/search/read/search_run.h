@@ -170,6 +170,7 @@ struct fc_search_run {
 };
 struct fc_ranked { /* a document of the page, in its order */
     uint32_t score, doc;
+    uint32_t tie; /* decides between equal scores, the higher first; only in the orders by size */
 };
 /* Of the functions below, a joint run can use those for the result, fc_run_item,
  * fc_run_prefetch_docs, fc_run_is_named and fc_run_content. The others need a part. */

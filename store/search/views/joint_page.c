@@ -30,6 +30,8 @@ static int compare_candidates(const void *a, const void *b, void *ctx)
     const struct merge *merge = ctx;
     int order =
         (left->ranked.score > right->ranked.score) - (left->ranked.score < right->ranked.score);
+    if (order == 0)
+        order = (left->ranked.tie > right->ranked.tie) - (left->ranked.tie < right->ranked.tie);
     if (merge->collation)
         order = fc_collation_compare(merge->collation, left->name, right->name);
     else if (merge->by_name)

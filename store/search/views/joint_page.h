@@ -10,7 +10,7 @@
 struct fc_page_start {          /* a page starts after this position */
     bool given;                 /* false for the first page */
     uint8_t tier;               /* store/search/run/steps/tiers.h */
-    uint32_t score, doc;        /* of the previous page's last hit */
+    uint32_t score, doc, tie;   /* of the previous page's last hit */
     struct fc_name_cursor name; /* used instead when sorting by name */
 };
 

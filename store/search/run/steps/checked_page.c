@@ -15,7 +15,8 @@ enum fc_err fc_page_start_after(struct fc_search_run *run, struct fc_ranked last
     *start = (struct fc_page_start){.given = true,
                                     .tier = (uint8_t)fc_run_tier_of(run, last.doc),
                                     .score = last.score,
-                                    .doc = last.doc};
+                                    .doc = last.doc,
+                                    .tie = last.tie};
     if (sort != FC_QUERY_NAME_UP && sort != FC_QUERY_NAME_DOWN)
         return FC_OK;
     return fc_run_name_cursor(run, last.doc, &start->name);

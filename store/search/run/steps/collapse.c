@@ -12,11 +12,16 @@
 
 enum { NAMED_RANK = 0 }; /* before that of any cost */
 
-struct group {
-    uint64_t key;  /* a hash of the participant, and the column's value; 0 in a free slot */
-    uint32_t doc;  /* the best so far, as a joint number */
+struct choice {
+    uint32_t doc;  /* a joint number */
     uint32_t rank; /* its place in the order by monthly cost; lower is better */
+};
+
+struct group {
+    uint64_t key; /* a hash of the participant, and the column's value; 0 in a free slot */
+    struct choice best;
     uint32_t size;
+    uint16_t further_at, further_count; /* its part of `further` */
 };
 
 struct fc_collapsed {
@@ -25,6 +30,10 @@ struct fc_collapsed {
     struct fc_docs *found; /* all matches, while the run has only those that are listed */
     struct fc_docs *shown;
     struct fc_docs *named; /* NULL if the query names none */
+    /* A second pass finds the matches that fill the page: up to `further_each` for each group,
+     * the best first. It is 0 during the first pass. */
+    uint32_t further_each;
+    struct choice further[FC_QUERY_LIMIT_MAX];
 };
 
 static struct group *slot_of(const struct fc_collapsed *collapsed, uint64_t key)
@@ -79,16 +88,45 @@ static enum fc_err find_feed(struct grouper *grouper, uint32_t generation)
     return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 
-static enum fc_err is_newer(struct fc_search_run *run, uint32_t doc, uint32_t other, bool *out)
+/* Of two matches with the same rank, the newer is better. */
+static enum fc_err is_better(struct fc_search_run *run, struct choice choice, struct choice other,
+                             bool *out)
 {
-    uint64_t arrival = doc, other_arrival = other;
+    uint64_t arrival = choice.doc, other_arrival = other.doc;
     enum fc_err err = FC_OK;
-    if (fc_run_part_of(run, doc) != fc_run_part_of(run, other)) {
-        err = fc_run_arrival(run, doc, &arrival);
+    if (choice.rank != other.rank) {
+        *out = choice.rank < other.rank;
+        return FC_OK;
+    }
+    if (fc_run_part_of(run, choice.doc) != fc_run_part_of(run, other.doc)) {
+        err = fc_run_arrival(run, choice.doc, &arrival);
         if (err == FC_OK)
-            err = fc_run_arrival(run, other, &other_arrival);
+            err = fc_run_arrival(run, other.doc, &other_arrival);
     }
     *out = arrival > other_arrival;
+    return err;
+}
+
+/* Inserts a match among the group's further ones, if it is good enough. */
+static enum fc_err add_further(struct grouper *grouper, struct group *group, struct choice choice)
+{
+    struct fc_collapsed *collapsed = grouper->collapsed;
+    struct choice *list = &collapsed->further[group->further_at];
+    uint32_t at = group->further_count;
+    enum fc_err err = FC_OK;
+    if (fc_docs_has(collapsed->shown, choice.doc))
+        return FC_OK;
+    for (bool moves_up = true; at > 0; at--) {
+        err = is_better(grouper->part->joint, choice, list[at - 1], &moves_up);
+        if (err != FC_OK || !moves_up)
+            break;
+        if (at < collapsed->further_each)
+            list[at] = list[at - 1];
+    }
+    if (at < collapsed->further_each)
+        list[at] = choice;
+    if (group->further_count < collapsed->further_each)
+        group->further_count++;
     return err;
 }
 
@@ -116,16 +154,19 @@ static enum fc_err add_doc(struct grouper *grouper, uint32_t doc, uint32_t gener
     /* A service has no cost of its own, so its name still leads to its cheapest size. */
     if (monthly > 0 && collapsed->named && fc_docs_has(collapsed->named, joint_doc))
         rank = NAMED_RANK;
-    if (rank == NAMED_RANK && group->size > 0 && group->rank == NAMED_RANK) {
+    const struct choice choice = {joint_doc, rank};
+    if (collapsed->further_each > 0)
+        return add_further(grouper, group, choice);
+    if (rank == NAMED_RANK && group->size > 0 && group->best.rank == NAMED_RANK) {
         fc_docs_add(collapsed->shown, joint_doc);
         return FC_OK;
     }
-    bool is_better = group->size == 0 || rank < group->rank;
-    if (!is_better && rank == group->rank)
-        err = is_newer(grouper->part->joint, joint_doc, group->doc, &is_better);
+    bool is_best = true;
+    if (group->size > 0)
+        err = is_better(grouper->part->joint, choice, group->best, &is_best);
     collapsed->count += group->size == 0;
-    if (is_better)
-        *group = (struct group){key, joint_doc, rank, group->size};
+    if (is_best)
+        *group = (struct group){.key = key, .best = choice, .size = group->size};
     group->size++;
     return err;
 }
@@ -259,6 +300,54 @@ static enum fc_err add_part(struct fc_collapsed *collapsed, struct fc_search_run
     return err;
 }
 
+static enum fc_err add_parts(struct fc_collapsed *collapsed, struct fc_search_run *run)
+{
+    enum fc_err err = FC_OK;
+    for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++) {
+        err = fc_run_is_joint(run) ? fc_part_share_found(run->parts[i]) : FC_OK;
+        if (err == FC_OK)
+            err = add_part(collapsed, run->parts[i]);
+    }
+    return err;
+}
+
+/* Gives each group its part of `further`, for `each` matches or as many as it has left. Returns how
+ * many that are in all. */
+static uint32_t allot_further(struct fc_collapsed *collapsed, uint32_t each)
+{
+    uint32_t total = 0;
+    for (size_t i = 0; i < collapsed->capacity; i++) {
+        struct group *group = &collapsed->groups[i];
+        if (group->key == 0)
+            continue;
+        group->further_at = (uint16_t)total;
+        total += group->size - 1 < each ? group->size - 1 : each;
+    }
+    return total;
+}
+
+/* Shows the same number of further matches of each group, as many as fit. */
+static enum fc_err fill(struct fc_collapsed *collapsed, struct fc_search_run *run)
+{
+    const uint64_t shown = fc_docs_count(collapsed->shown);
+    if (shown >= run->query->fill_to || run->query->fill_to > FC_QUERY_LIMIT_MAX)
+        return FC_OK;
+    const uint32_t places = run->query->fill_to - (uint32_t)shown;
+    uint32_t each = places;
+    while (allot_further(collapsed, each) > places)
+        each--;
+    if (allot_further(collapsed, each) == 0)
+        return FC_OK;
+    collapsed->further_each = each;
+    const enum fc_err err = add_parts(collapsed, run);
+    for (size_t i = 0; i < collapsed->capacity; i++) {
+        const struct group *group = &collapsed->groups[i];
+        for (uint32_t k = 0; k < group->further_count; k++)
+            fc_docs_add(collapsed->shown, collapsed->further[group->further_at + k].doc);
+    }
+    return err;
+}
+
 enum fc_err fc_collapse_begin(struct fc_search_run *run, struct fc_collapsed **out)
 {
     *out = nullptr;
@@ -270,16 +359,16 @@ enum fc_err fc_collapse_begin(struct fc_search_run *run, struct fc_collapsed **o
     enum fc_err err = FC_OK;
     if (run->query->collapse == FC_COLLAPSE_AUTO)
         err = fc_named_docs_find(run, &collapsed->named);
-    for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++) {
-        err = fc_run_is_joint(run) ? fc_part_share_found(run->parts[i]) : FC_OK;
-        if (err == FC_OK)
-            err = add_part(collapsed, run->parts[i]);
-    }
+    if (err == FC_OK)
+        err = add_parts(collapsed, run);
     if (err != FC_OK)
         return err;
     for (size_t i = 0; i < collapsed->capacity; i++)
         if (collapsed->groups[i].key != 0)
-            fc_docs_add(collapsed->shown, collapsed->groups[i].doc);
+            fc_docs_add(collapsed->shown, collapsed->groups[i].best.doc);
+    err = fill(collapsed, run);
+    if (err != FC_OK)
+        return err;
     if (run->base) /* so that the others do not return as partial hits */
         fc_docs_minus(run->base, run->found);
     collapsed->found = run->found;
@@ -297,10 +386,14 @@ static void set_more(const struct fc_collapsed *collapsed, struct fc_query_resul
     }
     for (size_t i = 0; i < collapsed->capacity; i++) {
         const struct group *group = &collapsed->groups[i];
-        const bool may_be_hit = group->size > 1 && group->doc >= lowest && group->doc <= highest;
+        const uint32_t listed = 1 + group->further_count;
+        uint32_t last = group->best.doc;
+        if (group->further_count > 0)
+            last = collapsed->further[group->further_at + group->further_count - 1].doc;
+        const bool may_be_hit = group->size > listed && last >= lowest && last <= highest;
         for (uint32_t k = 0; may_be_hit && k < result->hit_count; k++)
-            if (result->hits[k].doc == group->doc)
-                result->hits[k].more = group->size - 1;
+            if (result->hits[k].doc == last)
+                result->hits[k].more = group->size - listed;
     }
 }
 

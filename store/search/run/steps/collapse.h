@@ -1,7 +1,7 @@
 /* Collapsing: of the matches of one service or provider, only one is listed. It is the one that
  * `sort:monthly` would put first, or else the newest. FC_COLLAPSE_AUTO prefers those that the query
  * names. A group lies within one participant's feed, but spans the public catalogue and the
- * reader's private views. */
+ * reader's private views. With `fill_to`, a few groups each list their best matches. */
 #ifndef FC_STORE_SEARCH_RUN_STEPS_COLLAPSE_H
 #define FC_STORE_SEARCH_RUN_STEPS_COLLAPSE_H
 

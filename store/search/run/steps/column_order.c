@@ -1,7 +1,6 @@
-/* The orders by a column: by modification date, price, monthly cost and attribute. */
+/* The orders by a column: by modification date, price and monthly cost. */
 #include <stdlib.h>
 
-#include "store/index/analyser/machine_values.h"
 #include "store/search/parse/ranges.h"
 #include "store/search/read/dated_prices.h"
 #include "store/search/run/columns.h"
@@ -218,21 +217,9 @@ static enum fc_column price_column(struct fc_search_run *run)
     return FC_COLUMN_PRICE_ORDER;
 }
 
-/* From FC_QUERY_BY_ATTRIBUTE on, each attribute has two sorts: ascending, then descending. */
-static struct order attribute_order(enum fc_query_sort sort)
-{
-    enum { ASCENDING, DESCENDING, DIRECTIONS };
-    const unsigned number = sort - FC_QUERY_BY_ATTRIBUTE;
-    const enum fc_attribute attribute = (enum fc_attribute)(number / DIRECTIONS);
-    return (struct order){.column = fc_column_of_attribute(attribute),
-                          .is_descending = number % DIRECTIONS == DESCENDING};
-}
-
 static struct order order_of(struct fc_search_run *run)
 {
     const enum fc_query_sort sort = run->query->sort;
-    if (sort >= FC_QUERY_BY_ATTRIBUTE)
-        return attribute_order(sort);
     if (sort == FC_QUERY_MODIFIED_UP || sort == FC_QUERY_MODIFIED_DOWN)
         return (struct order){.column = FC_COLUMN_MODIFIED_AT,
                               .is_descending = sort == FC_QUERY_MODIFIED_DOWN};

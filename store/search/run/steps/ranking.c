@@ -3,6 +3,7 @@
 
 #include "store/search/read/sort_by_name.h"
 #include "store/search/run/steps/checked_page.h"
+#include "store/search/run/steps/size_order.h"
 #include "store/search/run/steps/tiers.h"
 #include "store/search/run/phrases.h"
 #include "store/search/run/priv.h"
@@ -27,8 +28,8 @@ static const uint32_t place_weights[FC_PLACES] = {
 
 /* A cursor has the position where a page starts. The words' weights travel along, so that what has
  * not changed keeps its score, and its place, while the catalogue changes. */
-enum { CURSOR_HEAD = 26, CURSOR_BYTES_MAX = CURSOR_HEAD + FC_CURSOR_NAME_BYTES };
-_Static_assert(CURSOR_HEAD + 2 * FC_UNITS_MAX <= CURSOR_BYTES_MAX, "weights fit");
+enum { CURSOR_HEAD = 26, CURSOR_TIE_BYTES = 4, CURSOR_BYTES_MAX = CURSOR_HEAD + FC_CURSOR_NAME_BYTES };
+_Static_assert(CURSOR_HEAD + 2 * FC_UNITS_MAX + CURSOR_TIE_BYTES <= CURSOR_BYTES_MAX, "weights fit");
 _Static_assert(2 * CURSOR_BYTES_MAX <= FC_QUERY_CURSOR_BYTES_MAX, "a cursor fits");
 
 /* What a cursor belongs to: the same question in the same order, at the same exchange rates. */
@@ -89,6 +90,10 @@ static enum fc_err write_cursor(const struct fc_search_run *run, const struct fc
         bytes[len++] = (uint8_t)(run->units[i].weight >> 8);
         bytes[len++] = (uint8_t)run->units[i].weight;
     }
+    if (fc_sort_is_by_size(run->query->sort)) {
+        fc_put_be32(bytes + len, cursor->tie);
+        len += CURSOR_TIE_BYTES;
+    }
     fc_hex(bytes, len, text);
     fc_buf_append(out, text, 2 * len);
     return fc_buf_check(out);
@@ -107,15 +112,18 @@ static enum fc_err read_cursor(struct fc_search_run *run, struct fc_page_start *
     memcpy(text, run->query->cursor.data, 2 * len);
     text[2 * len] = '\0';
     size_t tail = len - CURSOR_HEAD;
+    const size_t tie_bytes = fc_sort_is_by_size(run->query->sort) ? CURSOR_TIE_BYTES : 0;
     if (fc_unhex(text, bytes, len) != FC_OK || bytes[0] < 1 || bytes[0] > FC_RESULT_TIERS)
         return FC_E_FORMAT;
     if (fc_get_be64(bytes + 2) != run->epoch || fc_get_be64(bytes + 10) != identify(run) ||
-        tail != (by_name(run->query->sort) ? bytes[1] : 2u * run->unit_count))
+        tail != (by_name(run->query->sort) ? bytes[1] : 2u * run->unit_count + tie_bytes))
         return FC_E_STALE;
     cursor->given = true;
     cursor->tier = bytes[0] - 1;
     cursor->score = fc_get_be32(bytes + 18);
     cursor->doc = fc_get_be32(bytes + 22);
+    if (tie_bytes > 0)
+        cursor->tie = fc_get_be32(bytes + len - tie_bytes);
     if (fc_run_part_of(run, cursor->doc) >= run->part_count)
         return FC_E_FORMAT;
     if (by_name(run->query->sort)) {
@@ -350,9 +358,14 @@ static enum fc_err find_page(struct fc_search_run *run, const struct fc_page_sta
     case FC_QUERY_PRICE_DOWN:
     case FC_QUERY_MONTHLY_UP:
     case FC_QUERY_MONTHLY_DOWN:
-    case FC_QUERY_BY_ATTRIBUTE:
         return fc_run_by_column(run, (struct fc_ranked){cursor->score, cursor->doc}, wanted, list,
                                 count);
+    case FC_QUERY_PER_VCPU_UP:
+    case FC_QUERY_PER_VCPU_DOWN:
+    case FC_QUERY_PER_GB_UP:
+    case FC_QUERY_PER_GB_DOWN:
+    case FC_QUERY_BY_ATTRIBUTE:
+        return fc_run_by_size(run, cursor, wanted, list, count);
     case FC_QUERY_NAME_UP:
     case FC_QUERY_NAME_DOWN:
         return fc_run_by_name(run, &cursor->name, wanted, list, count);

@@ -7,8 +7,7 @@
 static bool is_by_number(enum fc_query_sort sort)
 {
     return sort == FC_QUERY_PRICE_UP || sort == FC_QUERY_PRICE_DOWN ||
-           sort == FC_QUERY_MONTHLY_UP || sort == FC_QUERY_MONTHLY_DOWN ||
-           sort >= FC_QUERY_BY_ATTRIBUTE;
+           sort == FC_QUERY_MONTHLY_UP || sort == FC_QUERY_MONTHLY_DOWN || fc_sort_is_by_size(sort);
 }
 
 /* An order by name or date is what programs page through, so it has no tiers. */
