@@ -1,6 +1,7 @@
 #include "node/control/i18n/locale.h"
 
 #include <ctype.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -83,6 +84,53 @@ void fc_locale_append_duration(const struct fc_words *words, const char *text, s
     fc_buf_append(out, pattern, (size_t)(placeholder - pattern));
     fc_buf_append(out, number, digits);
     fc_buf_text(out, placeholder + 1);
+}
+
+const char *fc_locale_own_name(const struct fc_words *words)
+{
+    const char *name = fc_json_get_text(fc_words_locale_data(words), "own_name");
+    return name ? name : fc_words_language(words);
+}
+
+/* -- counts ------------------------------------------------------------------------------------ */
+
+/* Returns the letter by which names/make.mjs lists the number's plural category. */
+static char plural_letter(const struct fc_words *words, uint64_t count)
+{
+    const char *letters = fc_json_get_text(fc_words_locale_data(words), "plurals");
+    if (!letters)
+        return 'x';
+    return letters[count < 100 ? count : 100 + (count % 100)];
+}
+
+const char *fc_locale_plural(const struct fc_words *words, uint64_t count)
+{
+    static const char *const categories[] = {"zero", "one", "two", "few", "many"};
+    for (size_t i = 0; i < sizeof categories / sizeof categories[0]; i++)
+        if (categories[i][0] == plural_letter(words, count))
+            return categories[i];
+    return "other";
+}
+
+void fc_locale_append_age(const struct fc_words *words, uint64_t seconds, struct fc_buf *out)
+{
+    static const struct {
+        const char *name;
+        uint64_t seconds;
+    } units[] = {{"year", 31557600}, {"month", 2629800}, {"week", 604800}, {"day", 86400},
+                 {"hour", 3600},     {"minute", 60},     {"second", 1}};
+    size_t i = 0;
+    while (units[i].seconds > 1 && seconds < units[i].seconds)
+        i++;
+    const uint64_t count = (seconds + (units[i].seconds / 2)) / units[i].seconds;
+    const struct fc_json_value *ages = fc_json_get(fc_words_locale_data(words), "ages");
+    const char letter[] = {plural_letter(words, count), '\0'};
+    const char *pattern = fc_json_get_text(fc_json_get(ages, units[i].name), letter);
+    for (; pattern && *pattern; pattern++)
+        if (*pattern == '#')
+            fc_buf_format(out, "%" PRIu64, count);
+        else
+            fc_buf_append(out, pattern, 1);
 }
 
 /* -- dates ------------------------------------------------------------------------------------- */
@@ -187,6 +235,13 @@ static void put_localised_number(const struct fc_json_value *money, const char *
     }
 }
 
+bool fc_locale_has_decimal_comma(const struct fc_words *words)
+{
+    const char *mark =
+        fc_json_get_text(fc_json_get(fc_words_locale_data(words), "money"), "decimal");
+    return mark && mark[0] == ',';
+}
+
 void fc_locale_append_number(const struct fc_words *words, double number, struct fc_buf *out)
 {
     char text[48];
@@ -232,10 +287,10 @@ void fc_locale_append_money(const struct fc_words *words, double amount, const c
     put_money(words, digits, currency, out);
 }
 
-void fc_locale_append_cents(const struct fc_words *words, double amount, const char *currency,
-                            struct fc_buf *out)
+void fc_locale_append_aligned(const struct fc_words *words, double amount, int decimals,
+                              const char *currency, struct fc_buf *out)
 {
     char digits[48];
-    (void)snprintf(digits, sizeof digits, "%.2f", amount);
+    (void)snprintf(digits, sizeof digits, "%.*f", decimals, amount);
     put_money(words, digits, currency, out);
 }

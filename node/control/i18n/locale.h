@@ -21,9 +21,9 @@ void fc_locale_append_date(const struct fc_words *words, const char *languages, 
 void fc_locale_append_money(const struct fc_words *words, double amount, const char *currency,
                             struct fc_buf *out);
 
-/* The same with exactly two decimals, so that the amounts of a column are aligned. */
-void fc_locale_append_cents(const struct fc_words *words, double amount, const char *currency,
-                            struct fc_buf *out);
+/* The same with exactly this many decimals, so that the amounts of a column are aligned. */
+void fc_locale_append_aligned(const struct fc_words *words, double amount, int decimals,
+                              const char *currency, struct fc_buf *out);
 
 /* Appends a number of at most six digits: 2.5 as "2,5". */
 void fc_locale_append_number(const struct fc_words *words, double number, struct fc_buf *out);
@@ -31,6 +31,17 @@ void fc_locale_append_number(const struct fc_words *words, double number, struct
 /* Appends an ISO 8601 duration of one part, such as "P2M", as "2 months"; anything else is appended
  * unchanged. */
 void fc_locale_append_duration(const struct fc_words *words, const char *text, struct fc_buf *out);
+
+/* Appends how long ago something was: "3 days ago". */
+void fc_locale_append_age(const struct fc_words *words, uint64_t seconds, struct fc_buf *out);
+
+/* The plural category of a number, as CLDR names it: "one", "few", "other". */
+const char *fc_locale_plural(const struct fc_words *words, uint64_t count);
+
+/* What the language calls itself: "Suomi". */
+const char *fc_locale_own_name(const struct fc_words *words);
+
+bool fc_locale_has_decimal_comma(const struct fc_words *words);
 
 /* The conjunction before the last item of a list: " und ". */
 const char *fc_locale_conjunction(const struct fc_words *words);

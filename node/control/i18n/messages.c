@@ -7,9 +7,10 @@
 #include <strings.h>
 
 #include "node/control/i18n/files.h"
+#include "store/util/append.h"
 #include "store/util/ascii.h"
 
-enum { LANGUAGES_MAX = 64 };
+enum { LANGUAGES_MAX = 64, KEY_BYTES = 80 };
 
 struct fc_words {
     char language[4];
@@ -160,4 +161,27 @@ const char *fc_word(const struct fc_words *words, const char *key)
         return text;
     const struct fc_words *english = find_catalogue(fc_span_str("en"));
     return english ? look_up_message(english, key) : nullptr;
+}
+
+const char *fc_word_of(const struct fc_words *words, const char *prefix, struct fc_span name)
+{
+    char key[KEY_BYTES];
+    (void)snprintf(key, sizeof key, "%s.%.*s", prefix, FC_SPAN_ARGS(name));
+    for (char *blank = strchr(key, ' '); blank; blank = strchr(blank, ' '))
+        *blank = '_';
+    return fc_word(words, key);
+}
+
+const char *fc_word_counted(const struct fc_words *words, const char *key, const char *category)
+{
+    char own[KEY_BYTES], other[KEY_BYTES];
+    (void)snprintf(own, sizeof own, "%s.%s", key, category);
+    (void)snprintf(other, sizeof other, "%s.other", key);
+    /* A language may have one form where English has two. */
+    const char *const keys[] = {own, other, key};
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+        if (look_up_message(words, keys[i]))
+            return look_up_message(words, keys[i]);
+    const char *english = fc_word(words, other);
+    return english ? english : fc_word(words, key);
 }

@@ -27,4 +27,10 @@ const struct fc_json_value *fc_words_locale_data(const struct fc_words *words);
 /* Looks up a message, falling back to English; NULL if the key is unknown. */
 const char *fc_word(const struct fc_words *words, const char *key);
 
+/* Looks up "PREFIX.NAME", with "_" for each blank in the name. */
+const char *fc_word_of(const struct fc_words *words, const char *prefix, struct fc_span name);
+
+/* Looks up the form of a message for a plural category (fc_locale_plural). */
+const char *fc_word_counted(const struct fc_words *words, const char *key, const char *category);
+
 #endif

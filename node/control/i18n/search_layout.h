@@ -1,5 +1,4 @@
-/* How the search page is laid out, with and without JavaScript. The page's script gets the tables
- * as js/facets.js (page_tables.c). */
+/* How the search page is laid out. */
 #ifndef FC_NODE_CONTROL_I18N_SEARCH_LAYOUT_H
 #define FC_NODE_CONTROL_I18N_SEARCH_LAYOUT_H
 
@@ -48,9 +47,10 @@
     X(DISK, "disk", "field.disk", "disk", false)                                                   \
     X(GPU, "gpu", "machines.gpu", "-gpus", false)                                                  \
     X(SITE, "site", "machines.site", "", false)                                                    \
+    X(LAW, "law", "machines.law", "", false)                                                       \
     X(MONTHLY, "monthly", "field.monthly", "monthly", false)                                       \
-    X(PER_VCPU, "per-vcpu", "machines.per_vcpu", "", true)                                         \
-    X(PER_GB, "per-gb", "machines.per_gb", "", true)
+    X(PER_VCPU, "per-vcpu", "machines.per_vcpu", "per-vcpu", true)                                 \
+    X(PER_GB, "per-gb", "machines.per_gb", "per-gb", true)
 /* clang-format on */
 
 enum fc_machine_column {

@@ -1,5 +1,4 @@
-/* The words that say whose statement an entry is. Every interface takes them from here, and
- * node/web/js/stated_by.js is the twin for what only the script shows. */
+/* The words that say whose statement an entry is. Every interface takes them from here. */
 #ifndef FC_NODE_CONTROL_I18N_STATED_BY_H
 #define FC_NODE_CONTROL_I18N_STATED_BY_H
 

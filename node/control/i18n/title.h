@@ -5,8 +5,7 @@
 #include "node/control/i18n/messages.h"
 
 /* Returns the name to show as an entry's provider: `provider` if that is a name, otherwise
- * `member`, the participant's certified name. An IRI, a DID or a host name is not a name. offeredBy
- * in the page's script does the same. */
+ * `member`, the participant's certified name. An IRI, a DID or a host name is not a name. */
 struct fc_span fc_title_provider(struct fc_span provider, struct fc_span member);
 
 /* Returns a generic title if `key` is that of an encrypted offer, a group or a reading key, and

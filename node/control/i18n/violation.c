@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "node/control/i18n/term_label.h"
 #include "store/util/append.h"
 
 /* Selects two messages for each violation code. "violation.<problem>" says what is wrong; a NULL
@@ -129,6 +130,27 @@ void fc_violation_words(const struct fc_words *words, const struct fc_json_value
     out->detail =
         strcmp(remedy.fix, "see") == 0 ? get_nonempty_text(violation, "expected") : nullptr;
     fc_buf_finish(&parameter_buf);
+}
+
+void fc_violation_words_labelled(const struct fc_words *words,
+                                 const struct fc_json_value *violation,
+                                 struct fc_violation_words *out)
+{
+    const char *focus = get_nonempty_text(violation, "focus_class");
+    const char *path = get_nonempty_text(violation, "path");
+    const char *label = get_nonempty_text(violation, "label");
+    const char *property = label ? label : get_nonempty_text(violation, "property");
+    fc_violation_words(words, violation, out);
+    out->subject.len = 0;
+    if (focus)
+        fc_term_label_class(words, focus, &out->subject);
+    if (focus && (property || path))
+        fc_buf_text(&out->subject, " › ");
+    /* A path of several steps is no IRI. */
+    if (path && strchr(path, ':') && !strpbrk(path, " <>|^"))
+        fc_term_label_property(words, path, label, &out->subject);
+    else if (property)
+        fc_buf_text(&out->subject, property);
 }
 
 void fc_violation_words_finish(struct fc_violation_words *text)

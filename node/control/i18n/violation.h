@@ -19,6 +19,10 @@ struct fc_violation_words {
  * Free `out` with fc_violation_words_finish. */
 void fc_violation_words(const struct fc_words *words, const struct fc_json_value *violation,
                         struct fc_violation_words *out);
+/* The same, with the class and the property named as the offer editor names them. */
+void fc_violation_words_labelled(const struct fc_words *words,
+                                 const struct fc_json_value *violation,
+                                 struct fc_violation_words *out);
 void fc_violation_words_finish(struct fc_violation_words *text);
 
 #endif

@@ -79,6 +79,8 @@ void fc_row_add_remark(struct fc_row_builder *builder, const char *text);
 /* Each of the remaining functions adds the items of one row. These are in offer_rows.c. */
 void fc_row_hosting(struct fc_row_builder *builder);
 void fc_row_jurisdictions(struct fc_row_builder *builder);
+/* Adds nothing: whether an earlier item has the country of the one at `at`. */
+bool fc_row_repeats_country(const struct fc_desc_jurisdiction *items, uint32_t at);
 void fc_row_not_understood(struct fc_row_builder *builder);
 void fc_row_exit_terms(struct fc_row_builder *builder);
 void fc_row_categories(struct fc_row_builder *builder);

@@ -2,7 +2,7 @@
  * of items, such as "Formats: CSV, JSON". Rows are built from the entry's description (struct
  * fc_description), which holds the facts extracted from its document.
  *
- * Only this module decides what is shown. The page's script, the served HTML and `get --about` just
+ * Only this module decides what is shown. The pages and `get --about` just
  * lay the rows out. A "card" is the summary of an entry in a list of search results. */
 #ifndef FC_NODE_CONTROL_ROWS_FACT_ROWS_H
 #define FC_NODE_CONTROL_ROWS_FACT_ROWS_H
@@ -27,6 +27,8 @@ struct fc_row_reader {
     /* How monthly costs are converted, and by whose rates. Both are NULL if they are not. */
     const struct fc_conversion *conversion;
     const struct fc_exchange *exchange;
+    /* These two apply to the table of machines. Without its column, the law is a remark. */
+    bool has_law_column, shows_hourly_costs;
 };
 
 /* How far a certification, such as ISO 27001, can be relied on. */
@@ -57,6 +59,8 @@ struct fc_row_item {
     const char *note;             /* minor details */
     const char *warning;          /* why it must not be relied on */
     const char *footnote;         /* the exchange rate of a cell's cost */
+    const char *currency;         /* of a cell's cost; NULL if the cell is no cost */
+    double amount;                /* that cost, rounded as in its text */
     const char *copied_by;        /* the part of `note` that names a register's mirror */
     bool is_heading;              /* the item is a heading for those that follow */
     struct fc_desc_strings codes; /* what the command line prints instead of the text */
@@ -108,6 +112,7 @@ struct fc_fact_rows { /* in the order in which they are shown; none is empty */
     struct fc_row_item cells[FC_MACHINE_CELLS];
     const struct fc_row_item *marks;
     uint32_t mark_count;
+    uint32_t cost_marks_at, cost_mark_count; /* those among them that are about its cost */
     struct fc_desc_strings remarks;
     struct fc_arena arena;
 };
@@ -144,6 +149,10 @@ enum fc_err fc_fact_rows_of_file(const struct fc_desc_distribution *file, const 
 /* Adds to the site in the table of machines how far it is from the place that was searched near. */
 void fc_machine_line_add_distance(struct fc_fact_rows *rows, uint32_t distance_km);
 
+/* Appends an attribute's value as a row words it. */
+void fc_row_append_attribute(const struct fc_row_reader *reader, enum fc_attribute attribute,
+                             const struct fc_attribute_value *value, struct fc_buf *out);
+
 void fc_fact_rows_finish(struct fc_fact_rows *rows);
 
 /* Whether the web page shows the item or the row. It does not if there are only `codes`, which are
@@ -154,6 +163,16 @@ bool fc_row_is_visible(const struct fc_fact_row *row);
 /* Writes the member "rows", as the schema "Row" of openapi.json, and "cells", "marks" and
  * "remarks" if there are any. */
 void fc_fact_rows_json(struct fc_json *json, const struct fc_fact_rows *rows);
+
+/* Returns NULL if no visible row has this name. */
+const struct fc_fact_row *fc_fact_row_named(const struct fc_fact_rows *rows, const char *name);
+
+/* These append plain text for a spreadsheet's cell: a row's items, and then whose statement they
+ * are. Links to entries begin with `catalogue_url`. */
+void fc_fact_row_append_items(const struct fc_fact_row *row, const char *catalogue_url,
+                              struct fc_buf *out);
+void fc_fact_row_append_basis(const struct fc_fact_row *row, const struct fc_words *words,
+                              struct fc_buf *out);
 
 /* Prints the rows that have a `command_label`, and the warnings of the others. */
 void fc_fact_rows_print(const struct fc_fact_rows *rows, FILE *out);

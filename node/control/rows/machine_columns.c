@@ -41,7 +41,7 @@ bool fc_machine_column_is_optional(unsigned column)
 bool fc_machine_column_is_number(unsigned column)
 {
     if (column < FC_MACHINE_COLUMNS)
-        return column != FC_MACHINE_GPU && column != FC_MACHINE_SITE;
+        return column != FC_MACHINE_GPU && column != FC_MACHINE_SITE && column != FC_MACHINE_LAW;
     return fc_attributes[column - FC_MACHINE_COLUMNS].type == FC_ATTRIBUTE_QUANTITY;
 }
 

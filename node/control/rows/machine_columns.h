@@ -1,5 +1,5 @@
 /* The columns of the table of machines. A column has the index of its cell in struct fc_fact_rows.
- * node/web/js/machine_columns.js has the same for the page's script. */
+ */
 #ifndef FC_NODE_CONTROL_ROWS_MACHINE_COLUMNS_H
 #define FC_NODE_CONTROL_ROWS_MACHINE_COLUMNS_H
 

@@ -1,5 +1,5 @@
 /* What a service's line in the table of machines says: its cells, the marks that set it apart, and
- * the remarks that become footnotes. Both kinds of page and the terminal only lay these out. */
+ * the remarks that become footnotes. The page and the terminal only lay these out. */
 #include "node/control/rows/builder.h"
 #include "node/control/rows/machine_columns.h"
 #include "store/model/description/origin.h"
@@ -57,7 +57,7 @@ static const char *range_text(struct fc_row_builder *builder, enum fc_attribute 
                        fc_row_attribute_text(builder, attribute, most));
 }
 
-/* Reads like "2 × h100", with the memory of each as its note. */
+/* Reads like "2 × NVIDIA H100", with the memory of each as its note. */
 static struct fc_row_item gpu_cell(struct fc_row_builder *builder)
 {
     const struct fc_attribute_values *values = builder->description->attributes;
@@ -165,10 +165,39 @@ static void add_copy_mark(struct fc_row_builder *builder)
     fc_row_add_remark(builder, fc_row_join(builder, copy, ": ", stated_by));
 }
 
-static void add_law(struct fc_row_builder *builder, const struct fc_fact_row *jurisdiction)
+/* Reads like "DE, US", with the countries' names in its text. */
+static struct fc_row_item law_cell(struct fc_row_builder *builder)
+{
+    enum { CODES_SHOWN = 6 };
+    const struct fc_desc_jurisdictions *jurisdictions = &builder->description->jurisdictions;
+    const char *codes[CODES_SHOWN], *brief = nullptr;
+    uint32_t count = 0, omitted = 0;
+    for (uint32_t i = 0; i < jurisdictions->count; i++) {
+        const char *country = jurisdictions->items[i].country;
+        if (!country || fc_row_repeats_country(jurisdictions->items, i))
+            continue;
+        if (count == CODES_SHOWN) {
+            omitted++;
+            continue;
+        }
+        codes[count++] = country;
+        brief = fc_row_join(builder, brief, ", ", country);
+    }
+    if (count == 0)
+        return (struct fc_row_item){};
+    const char *names = fc_row_format_places(builder, (struct fc_desc_strings){codes, count});
+    return (struct fc_row_item){.text = fc_row_card_text(builder, names, omitted),
+                                .brief = fc_row_card_text(builder, brief, omitted)};
+}
+
+static void add_law(struct fc_row_builder *builder, const struct fc_fact_row *jurisdiction,
+                    struct fc_row_item *cell)
 {
     const char *unknown = message(builder, "card.jurisdiction_unknown");
-    for (uint32_t i = 0; i < jurisdiction->card.count; i++)
+    if (builder->reader->has_law_column)
+        *cell = law_cell(builder);
+    /* The card's first text names the countries, if there are any. */
+    for (uint32_t i = cell->text ? 1 : 0; i < jurisdiction->card.count; i++)
         if (strcmp(jurisdiction->card.items[i], unknown) == 0)
             add_warning_mark(builder, unknown);
         else
@@ -192,7 +221,10 @@ void fc_row_machine_line(struct fc_row_builder *builder, struct fc_fact_rows *ro
             cells[FC_MACHINE_COLUMNS + i].text = range_text(builder, (enum fc_attribute)i);
 
     add_hardware_marks(builder);
+    rows->cost_marks_at = (uint32_t)(builder->marks.len / sizeof *rows->marks);
     fc_row_cost_cells(builder, cells);
+    rows->cost_mark_count =
+        (uint32_t)(builder->marks.len / sizeof *rows->marks) - rows->cost_marks_at;
     cells[FC_MACHINE_MONTHLY].warning = fc_row_origin_item(builder).warning;
     add_copy_mark(builder);
     fc_buf_put(&builder->marks, fc_buf_span(&builder->certificate_marks));
@@ -201,7 +233,7 @@ void fc_row_machine_line(struct fc_row_builder *builder, struct fc_fact_rows *ro
     add_warning_mark(builder, cells[FC_MACHINE_MONTHLY].warning);
     for (uint32_t i = 0; i < rows->count; i++)
         if (strcmp(rows->list[i].name, "jurisdiction") == 0)
-            add_law(builder, &rows->list[i]);
+            add_law(builder, &rows->list[i], &cells[FC_MACHINE_LAW]);
 }
 
 void fc_machine_line_add_distance(struct fc_fact_rows *rows, uint32_t distance_km)

@@ -1,6 +1,7 @@
 /* The rows of a service's attributes and flavours, and of the service that it is a size of. */
 #include "node/control/i18n/locale.h"
 #include "node/control/rows/charge_text.h"
+#include "node/control/rows/gpu_name.h"
 #include "store/util/append.h"
 
 static bool is_without_disk(enum fc_attribute attribute, const struct fc_attribute_value *value)
@@ -28,11 +29,27 @@ const char *fc_row_attribute_text(struct fc_row_builder *builder, enum fc_attrib
 {
     if (fc_attributes[attribute].type == FC_ATTRIBUTE_FLAG)
         return fc_row_message(builder, "answer", value->code);
+    if (attribute == FC_ATTRIBUTE_GPU) {
+        struct fc_buf name = {};
+        fc_gpu_name_append(fc_span_str(value->code), &name);
+        return fc_row_take_buf(builder, &name);
+    }
     if (fc_attributes[attribute].type == FC_ATTRIBUTE_CODE)
         return fc_row_copy_text(builder, fc_span_str(value->code));
     if (is_without_disk(attribute, value))
         return fc_word(builder->reader->words, "machines.no_disk");
     return quantity_text(builder, attribute, value);
+}
+
+void fc_row_append_attribute(const struct fc_row_reader *reader, enum fc_attribute attribute,
+                             const struct fc_attribute_value *value, struct fc_buf *out)
+{
+    struct fc_arena arena = {};
+    struct fc_row_builder builder = {.reader = reader, .arena = &arena};
+    const char *text = fc_row_attribute_text(&builder, attribute, value);
+    fc_buf_text(out, text ? text : "");
+    out->failed |= builder.failed;
+    fc_arena_finish(&arena);
 }
 
 static const char *labelled(struct fc_row_builder *builder, enum fc_attribute attribute,

@@ -1,6 +1,5 @@
 /* What the lines of one table of machines have in common: the columns that are not empty, and the
- * footnotes. The remarks of all lines are one footnote, and each other remark has a number.
- * node/web/js/machine_table.js does the same, because its table grows page by page. */
+ * footnotes. The remarks of all lines are one footnote, and each other remark has a number. */
 #ifndef FC_NODE_CONTROL_ROWS_MACHINE_SUMMARY_H
 #define FC_NODE_CONTROL_ROWS_MACHINE_SUMMARY_H
 

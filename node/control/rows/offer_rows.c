@@ -88,8 +88,7 @@ static void add_jurisdictions_of_role(struct fc_row_builder *builder, unsigned r
     }
 }
 
-/* Whether an earlier item has the same country as items[at]. */
-static bool repeats_country(const struct fc_desc_jurisdiction *items, uint32_t at)
+bool fc_row_repeats_country(const struct fc_desc_jurisdiction *items, uint32_t at)
 {
     for (uint32_t i = 0; i < at; i++)
         if (items[i].country && strcmp(items[i].country, items[at].country) == 0)
@@ -111,7 +110,7 @@ static void add_countries_to_card(struct fc_row_builder *builder)
             has_unknown = true;
             continue;
         }
-        if (repeats_country(jurisdictions->items, i))
+        if (fc_row_repeats_country(jurisdictions->items, i))
             continue;
         if (count < ON_CARD)
             countries[count++] = country;

@@ -1,9 +1,10 @@
-/* Output of fact rows (fact_rows.h): as JSON for the web page's script, and as text for the command
- * line. */
+/* Output of fact rows (fact_rows.h): as JSON, and as text for spreadsheets and the command line. */
+#include "node/control/render/dataset_files.h"
 #include "node/control/rows/fact_rows.h"
 
 #include "node/control/rows/machine_columns.h"
 #include "node/os/terminal.h"
+#include "store/util/append.h"
 
 const char *fc_row_standing_name(enum fc_row_standing standing)
 {
@@ -23,6 +24,74 @@ bool fc_row_is_visible(const struct fc_fact_row *row)
         if (fc_row_item_is_visible(&row->items[i]))
             return true;
     return false;
+}
+
+const struct fc_fact_row *fc_fact_row_named(const struct fc_fact_rows *rows, const char *name)
+{
+    for (uint32_t i = 0; i < rows->count; i++)
+        if (strcmp(rows->list[i].name, name) == 0 && fc_row_is_visible(&rows->list[i]))
+            return &rows->list[i];
+    return nullptr;
+}
+
+/* -- cells ------------------------------------------------------------------------------------- */
+
+/* Appends "standing: text (warning; note; URLs)". */
+static void append_item(const struct fc_row_item *item, const char *catalogue_url,
+                        struct fc_buf *out)
+{
+    const bool has_own_link =
+        fc_files_is_link(item->href) && (!item->text || strcmp(item->href, item->text) != 0);
+    const char *const remarks[] = {item->warning, item->note, has_own_link ? item->href : nullptr,
+                                   item->evidence.href};
+    const size_t start = out->len;
+    unsigned count = 0;
+    if (item->standing_text)
+        fc_buf_format(out, "%s: ", item->standing_text);
+    fc_buf_text(out, item->text ? item->text : "");
+    for (size_t i = 0; i < sizeof remarks / sizeof remarks[0]; i++) {
+        if (!remarks[i])
+            continue;
+        if (count++ > 0)
+            fc_buf_text(out, "; ");
+        else if (item->text)
+            fc_buf_text(out, " (");
+        fc_buf_format(out, "%s%s", remarks[i] == item->evidence.href ? catalogue_url : "",
+                      remarks[i]);
+    }
+    if (item->text && count > 0)
+        fc_buf_text(out, ")");
+    /* A line break in a claim must not start a line that reads as attested. */
+    for (size_t i = start; item->standing_text && i < out->len; i++)
+        if (out->data[i] < ' ')
+            out->data[i] = ' ';
+}
+
+void fc_fact_row_append_items(const struct fc_fact_row *row, const char *catalogue_url,
+                              struct fc_buf *out)
+{
+    const char *separator = "";
+    for (uint32_t i = 0; i < row->count; i++) {
+        if (!fc_row_item_is_visible(&row->items[i]))
+            continue;
+        fc_buf_text(out, separator);
+        append_item(&row->items[i], catalogue_url, out);
+        separator = row->layout == FC_ROW_LINES ? "\n" : ", ";
+    }
+}
+
+void fc_fact_row_append_basis(const struct fc_fact_row *row, const struct fc_words *words,
+                              struct fc_buf *out)
+{
+    if (row->basis)
+        fc_buf_format(out, "\n%s", row->basis);
+    for (uint32_t i = 0; i < row->source_count; i++) {
+        if (i == 0)
+            fc_buf_format(out, "\n%s: ", fc_word(words, "field.origin"));
+        else
+            fc_buf_text(out, " · ");
+        append_item(&row->sources[i], "", out);
+    }
 }
 
 /* -- JSON -------------------------------------------------------------------------------------- */

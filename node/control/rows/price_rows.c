@@ -237,18 +237,21 @@ static const struct fc_price_period *current_period(const struct fc_row_builder 
 struct converted {
     const char *figure;   /* "≈ €137.62"; NULL if the cost is not converted */
     const char *original; /* "USD 159.87" */
-    const char *rate;     /* "rate 1.1617 of 28 May 2026" */
+    const char *rate;     /* "rate 1 EUR = 1.1617 USD of 28 May 2026" */
     const char *source;   /* "European Central Bank, signed by Hub SAS" */
     struct fc_converted_cost cost;
 };
 
-static const char *rate_text(struct fc_row_builder *builder, double rate)
+static const char *rate_text(struct fc_row_builder *builder, const struct fc_converted_cost *cost,
+                             const char *listed_currency)
 {
-    struct fc_buf number = {};
-    fc_locale_append_number(builder->reader->words, rate, &number);
+    struct fc_buf rate = {};
+    fc_buf_format(&rate, "1\u00a0%s = ", cost->currency);
+    fc_locale_append_number(builder->reader->words, cost->rate, &rate);
+    fc_buf_format(&rate, "\u00a0%s", listed_currency);
     const int32_t day = fc_day_of(builder->reader->exchange->date_ms);
     return fc_row_join(
-        builder, fc_row_format_message(builder, "monthly.rate", fc_row_take_buf(builder, &number)),
+        builder, fc_row_format_message(builder, "monthly.rate", fc_row_take_buf(builder, &rate)),
         " ", dated(builder, "monthly.rate_date", day));
 }
 
@@ -267,12 +270,12 @@ static struct converted convert(struct fc_row_builder *builder, const struct fc_
         .figure = fc_row_join(builder, "≈", "\u00a0",
                               fc_row_money_text(builder, (double)cost.cents / 100, cost.currency)),
         .original = fc_row_money_text(builder, (double)monthly->cents / 100, monthly->currency),
-        .rate = rate_text(builder, cost.rate),
+        .rate = rate_text(builder, &cost, monthly->currency),
         .source = source,
         .cost = cost};
 }
 
-/* Returns "≈ €137.62 (USD 159.87, rate 1.1617 of 28 May 2026)". */
+/* Returns "≈ €137.62 (USD 159.87, rate 1 EUR = 1.1617 USD of 28 May 2026)". */
 static const char *converted_text(struct fc_row_builder *builder, const struct converted *converted)
 {
     struct fc_buf text = {};
@@ -280,21 +283,29 @@ static const char *converted_text(struct fc_row_builder *builder, const struct c
     return fc_row_take_buf(builder, &text);
 }
 
-/* Returns a share of the monthly cost, converted if that applies, as a figure for a column. */
-static const char *aligned_text(struct fc_row_builder *builder, const struct fc_monthly *monthly,
-                                const struct converted *converted, double divisor)
+/* Returns a share of the cost, converted if that applies, as a figure for a column. */
+static struct fc_row_item cost_cell(struct fc_row_builder *builder,
+                                    const struct fc_monthly *monthly,
+                                    const struct converted *converted, double divisor)
 {
     struct fc_converted_cost cost = {.cents = monthly->cents, .currency = monthly->currency};
     struct fc_buf text = {};
+    int decimals = 2;
     if (monthly->cents == 0)
-        return message(builder, "price.free");
+        return (struct fc_row_item){.text = message(builder, "price.free"), .currency = ""};
     if (converted->figure) {
         cost = converted->cost;
         fc_buf_text(&text, "≈\u00a0");
     }
-    fc_locale_append_cents(builder->reader->words, round((double)cost.cents / divisor) / 100,
-                           cost.currency, &text);
-    return fc_row_take_buf(builder, &text);
+    double amount = round((double)cost.cents / divisor) / 100;
+    if (builder->reader->shows_hourly_costs) {
+        amount = round((double)cost.cents * 100 / divisor / FC_HOURS_PER_MONTH) / 10000;
+        decimals = 4;
+    }
+    fc_locale_append_aligned(builder->reader->words, amount, decimals, cost.currency, &text);
+    return (struct fc_row_item){.text = fc_row_take_buf(builder, &text),
+                                .currency = fc_row_copy_text(builder, fc_span_str(cost.currency)),
+                                .amount = amount};
 }
 
 static struct fc_row_item monthly_cell(struct fc_row_builder *builder, struct fc_monthly monthly,
@@ -302,7 +313,10 @@ static struct fc_row_item monthly_cell(struct fc_row_builder *builder, struct fc
 {
     const char *figure = converted->figure ? converted->figure : listed_text(builder, &monthly);
     struct fc_row_item cell = monthly_item(builder, monthly, figure);
-    cell.brief = aligned_text(builder, &monthly, converted, 1);
+    const struct fc_row_item aligned = cost_cell(builder, &monthly, converted, 1);
+    cell.brief = aligned.text;
+    cell.currency = aligned.currency;
+    cell.amount = aligned.amount;
     if (!converted->figure)
         return cell;
     struct fc_buf footnote = {};
@@ -322,7 +336,7 @@ static struct fc_row_item unit_cost_cell(struct fc_row_builder *builder,
     if (!values || !values->of[attribute].is_known || values->of[attribute].steps == 0)
         return (struct fc_row_item){};
     const double units = values->of[attribute].steps / fc_attribute_steps_per_unit(attribute);
-    return (struct fc_row_item){.text = aligned_text(builder, monthly, converted, units)};
+    return cost_cell(builder, monthly, converted, units);
 }
 
 /* What keeps a cost from being compared with the others as it stands. */
@@ -355,6 +369,9 @@ void fc_row_cost_cells(struct fc_row_builder *builder, struct fc_row_item cells[
     cells[FC_MACHINE_PER_VCPU] = unit_cost_cell(builder, &monthly, &converted, FC_ATTRIBUTE_VCPU);
     cells[FC_MACHINE_PER_GB] = unit_cost_cell(builder, &monthly, &converted, FC_ATTRIBUTE_RAM);
     add_cost_marks(builder, &monthly, &converted);
+    if (builder->reader->shows_hourly_costs)
+        fc_row_add_remark(builder, fc_row_join(builder, message(builder, "field.monthly"), " ÷ ",
+                                               assumption_text(builder, FC_ASSUMES_HOURS)));
     fc_row_add_remark(builder, assumed_text(builder, &monthly));
     fc_row_add_remark(builder, excluded_text(builder, &monthly));
     fc_row_add_remark(builder, cells[FC_MACHINE_MONTHLY].footnote);

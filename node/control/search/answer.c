@@ -31,7 +31,7 @@ static enum fc_err put_rows(struct fc_json *json, struct fc_hit_reading *reading
     return err;
 }
 
-static enum fc_err put_hits(struct fc_json *json, const struct fc_search *search,
+enum fc_err fc_search_hits_json(struct fc_json *json, const struct fc_search *search,
                             const struct fc_query_result *result)
 {
     const struct fc_readable *readable = search->readable;
@@ -48,15 +48,12 @@ static enum fc_err put_hits(struct fc_json *json, const struct fc_search *search
                                      .shows_sources = true};
     enum fc_err err = fc_signature_of_hits(readable->replica, readable->views, result,
                                            search->query->now_ms, checks);
-    reserve_for_hits(json, result->hit_count);
-    fc_json_array(json, "hits");
     for (uint32_t i = 0; i < result->hit_count && err == FC_OK; i++) {
         fc_search_hit_json(json, &result->hits[i], search->root, &checks[i]);
         if (search->row_reader)
             err = put_rows(json, &reading, &result->hits[i]);
         fc_json_end(json);
     }
-    fc_json_end(json);
     fc_hit_reading_finish(&reading);
     return err;
 }
@@ -174,7 +171,7 @@ static void put_conversion(struct fc_json *json, unsigned target,
 }
 
 /* A note has its filter's list of values, but not the filter. */
-static bool is_about_strict_filter(const struct fc_query_fault *note)
+bool fc_search_note_is_strict(const struct fc_query_fault *note)
 {
     for (unsigned i = 0; i < FC_QUERY_FIELDS && note->note == FC_QUERY_NOTE_VALUE; i++)
         if (fc_filter_syntaxes[i].is_strict && fc_filter_syntaxes[i].values == note->meant)
@@ -192,7 +189,7 @@ void fc_search_note_json(struct fc_json *json, const struct fc_query_fault *note
     fc_json_uint(json, "note_length", note->len);
     if (note->meant)
         fc_json_text(json, "note_meant", note->meant);
-    if (is_about_strict_filter(note))
+    if (fc_search_note_is_strict(note))
         fc_json_bool(json, "note_strict", true);
 }
 
@@ -224,7 +221,10 @@ static enum fc_err put_result(struct fc_json *json, const struct fc_search *sear
     fc_json_bool(json, "at_most", result->at_most);
     fc_json_uint(json, "entries", result->entries);
     fc_json_time(json, "as_of", result->as_of_ms);
-    const enum fc_err err = put_hits(json, search, result);
+    reserve_for_hits(json, result->hit_count);
+    fc_json_array(json, "hits");
+    const enum fc_err err = fc_search_hits_json(json, search, result);
+    fc_json_end(json);
     put_facets(json, result);
     fc_show_span_json(json, "next", result->next);
     put_also(json, result);

@@ -23,6 +23,13 @@ struct fc_search {
 enum fc_err fc_search_answer(const struct fc_search *search, struct fc_json *json,
                              uint64_t *next_change_ms);
 
+/* Adds a result's hits to an open array. */
+enum fc_err fc_search_hits_json(struct fc_json *json, const struct fc_search *search,
+                                const struct fc_query_result *result);
+
+/* Whether the note is about an invalid value that matches nothing, and was not taken for text. */
+bool fc_search_note_is_strict(const struct fc_query_fault *note);
+
 /* Adds "note" and the members that go with it, if there is one. */
 void fc_search_note_json(struct fc_json *json, const struct fc_query_fault *note);
 

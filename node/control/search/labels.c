@@ -4,6 +4,8 @@
 #include <stdio.h>
 
 #include "node/control/i18n/locale.h"
+#include "node/control/rows/gpu_name.h"
+#include "node/control/rows/machine_columns.h"
 #include "node/control/rows/value_names.h"
 #include "node/control/search/translation.h"
 #include "store/model/document/country.h"
@@ -14,16 +16,6 @@
 #include "store/util/ascii.h"
 
 enum { KEY_BYTES = 64 };
-
-/* Returns the message "PREFIX.NAME", or NULL. */
-static const char *message_of(const struct fc_words *words, const char *prefix, struct fc_span name)
-{
-    char key[KEY_BYTES];
-    (void)snprintf(key, sizeof key, "%s.%.*s", prefix, FC_SPAN_ARGS(name));
-    for (char *blank = strchr(key, ' '); blank; blank = strchr(blank, ' '))
-        *blank = '_';
-    return fc_word(words, key);
-}
 
 void fc_search_label_message(const struct fc_words *words, const char *key, struct fc_span value,
                              struct fc_buf *out)
@@ -44,11 +36,11 @@ static const char *theme_message(const struct fc_words *words, struct fc_span th
         return nullptr;
     for (size_t i = 0; i < theme.len; i++)
         code[i] = (char)toupper(theme.data[i]);
-    return message_of(words, "theme", fc_span_str(code));
+    return fc_word_of(words, "theme", fc_span_str(code));
 }
 
-static const char *value_message(const struct fc_words *words, enum fc_query_field field,
-                                 struct fc_span value)
+const char *fc_search_value_message(const struct fc_words *words, enum fc_query_field field,
+                                    struct fc_span value)
 {
     static const char *const prefixes[FC_QUERY_FIELDS] = {
         [FC_QUERY_KIND] = "kind",         [FC_QUERY_STATE] = "state",
@@ -57,6 +49,8 @@ static const char *value_message(const struct fc_words *words, enum fc_query_fie
         [FC_QUERY_CATEGORY] = "category", [FC_QUERY_EXIT] = "exit",
         [FC_QUERY_PRICE] = "price",       [FC_QUERY_CONFORMS] = "verdict",
         [FC_QUERY_LICENSE] = "license",   [FC_QUERY_DEDICATED_CPU] = "answer"};
+    if (fc_query_is_machine(field) && fc_ascii_eq(value, "stated"))
+        return fc_word(words, "part.stated");
     if (field == FC_QUERY_THEME)
         return theme_message(words, value);
     if (field == FC_QUERY_LICENSE && fc_ascii_eq(value, "open"))
@@ -67,7 +61,7 @@ static const char *value_message(const struct fc_words *words, enum fc_query_fie
         return fc_word(words, "access.PUBLIC");
     if (!prefixes[field])
         return nullptr;
-    const char *message = message_of(words, prefixes[field], value);
+    const char *message = fc_word_of(words, prefixes[field], value);
     /* "price.from" and the like are no values. */
     if (message && strchr(message, '{'))
         return nullptr;
@@ -174,7 +168,7 @@ static void put_value(const struct fc_search_labeller *labeller, enum fc_query_f
 {
     const struct fc_words *words = labeller->words;
     const enum fc_attribute attribute = fc_field_attribute(field);
-    const char *message = value_message(words, field, value);
+    const char *message = fc_search_value_message(words, field, value);
     if (message) {
         fc_buf_text(out, message);
     } else if (fc_query_is_set(field)) {
@@ -191,6 +185,8 @@ static void put_value(const struct fc_search_labeller *labeller, enum fc_query_f
         put_circle(words, value, out);
     } else if (field == FC_QUERY_MIN_TERM) {
         put_term_length(words, value, out);
+    } else if (attribute == FC_ATTRIBUTE_GPU) {
+        fc_gpu_name_append(value, out);
     } else if (attribute < FC_ATTRIBUTES &&
                fc_attributes[attribute].type == FC_ATTRIBUTE_QUANTITY) {
         put_range(value, fc_attribute_unit_symbol(attribute), out);
@@ -251,8 +247,11 @@ void fc_search_label_query(const struct fc_search_labeller *labeller, struct fc_
 void fc_search_label_order(const struct fc_words *words, struct fc_span name, struct fc_buf *out)
 {
     const bool descends = fc_span_has_at(name, 0, "-");
-    const char *message = message_of(words, "sort", name);
-    const char *field = message_of(words, "field", fc_span_from(name, descends));
+    const char *message = fc_word_of(words, "sort", name);
+    const char *field = fc_word_of(words, "field", fc_span_from(name, descends));
+    for (unsigned i = 0; !field && i < FC_MACHINE_COLUMNS; i++)
+        if (fc_span_eq(fc_span_from(name, descends), fc_span_str(fc_machine_column_name(i))))
+            field = fc_machine_column_label(i, words);
     if (message)
         fc_buf_text(out, message);
     else if (field && descends)

@@ -17,6 +17,10 @@ void fc_search_label_part(const struct fc_search_labeller *labeller,
 void fc_search_label_query(const struct fc_search_labeller *labeller, struct fc_span text,
                            struct fc_buf *out);
 
+/* The translation of a filter's value, or NULL if it has none. */
+const char *fc_search_value_message(const struct fc_words *words, enum fc_query_field field,
+                                    struct fc_span value);
+
 /* The name of an order, such as "-ram". */
 void fc_search_label_order(const struct fc_words *words, struct fc_span name, struct fc_buf *out);
 

@@ -1,6 +1,5 @@
 /* A search as a list of parts: what its sentence, its typed filters and its parameters ask for, and
- * its order. The page's chips and controls show the parts. node/web/js/search_parts.js joins them
- * as fc_search_parts_join does. */
+ * its order. The page's chips and controls show the parts. */
 #ifndef FC_NODE_CONTROL_SEARCH_PARTS_H
 #define FC_NODE_CONTROL_SEARCH_PARTS_H
 

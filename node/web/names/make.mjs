@@ -108,6 +108,44 @@ function durationsOf(language) {
   return { H: forms("hour"), D: forms("day"), W: forms("week"), M: forms("month"), Y: forms("year") };
 }
 
+/**
+ * The first letter of the plural category of each number from 0 to 199, with "x" for "other". Larger numbers have the
+ * category of 100 plus their last two digits.
+ * @param {string} language
+ * @returns {string}
+ */
+function pluralsOf(language) {
+  const rules = new Intl.PluralRules(language);
+  return Array.from({ length: 200 }, (_, n) => rules.select(n).replace("other", "x")[0]).join("");
+}
+
+/**
+ * By unit and by the letter of a plural category: "# days ago".
+ * @param {string} language
+ * @returns {Record<string, Record<string, string>>}
+ */
+function agesOf(language) {
+  const format = new Intl.RelativeTimeFormat(language);
+  const plurals = pluralsOf(language);
+  /** @type {Intl.RelativeTimeFormatUnit[]} */
+  const units = ["second", "minute", "hour", "day", "week", "month", "year"];
+  /** @type {(unit: Intl.RelativeTimeFormatUnit, letter: string) => string} */
+  const form = (unit, letter) => {
+    const n = plurals.indexOf(letter, 1);
+    return format.format(-n, unit).replace(String(n), "#");
+  };
+  /** @type {(unit: Intl.RelativeTimeFormatUnit) => Record<string, string>} */
+  const forms = (unit) => Object.fromEntries([...new Set(plurals)].map((letter) => [letter, form(unit, letter)]));
+  return Object.fromEntries(units.map((unit) => [unit, forms(unit)]));
+}
+
+/**
+ * What a language calls itself, as the first word of a sentence.
+ * @param {string} language
+ * @returns {string}
+ */
+const ownNameOf = (language) => names(language, "language", [language])[language].replace(/^./u, (it) => it.toUpperCase());
+
 for (const language of official) {
   if (!Intl.DisplayNames.supportedLocalesOf([language]).length)
     throw new Error(`no names in ${language}: Node.js was built without them`);
@@ -117,6 +155,9 @@ for (const language of official) {
     and: conjunctionOf(language),
     money: moneyFormatOf(language),
     durations: durationsOf(language),
+    plurals: pluralsOf(language),
+    ages: agesOf(language),
+    own_name: ownNameOf(language),
     countries: names(
       language,
       "region",
