@@ -31,23 +31,19 @@ fc_embed_texts(formats/lists/mappings.c formats/lists/mappings/*.jq)
 # The page, as files within the program.
 file(GLOB_RECURSE web CONFIGURE_DEPENDS web/*)
 set(europe ${PROJECT_SOURCE_DIR}/sim/assets/europe.json)
-set(tables ${PROJECT_SOURCE_DIR}/store/index/analyser/facets.h
-           ${PROJECT_SOURCE_DIR}/store/model/description/attributes.h
-           ${CMAKE_CURRENT_SOURCE_DIR}/control/i18n/search_layout.h
-           ${CMAKE_CURRENT_SOURCE_DIR}/http/page/page_tables.c)
 set(web_out ${CMAKE_CURRENT_BINARY_DIR}/web)
 add_custom_command(
     OUTPUT ${web_out}/web_assets.inc ${web_out}/web_version.inc ${web_out}/index.html
     COMMAND ${CMAKE_COMMAND} -D WEB=${CMAKE_CURRENT_SOURCE_DIR}/web -D EUROPE=${europe}
-            "-DTABLES=${tables}" -D OUT=${web_out} -P ${CMAKE_CURRENT_SOURCE_DIR}/web_assets.cmake
-    DEPENDS ${web} ${europe} ${tables} web_assets.cmake
+            -D OUT=${web_out} -P ${CMAKE_CURRENT_SOURCE_DIR}/web_assets.cmake
+    DEPENDS ${web} ${europe} web_assets.cmake
     VERBATIM)
 add_custom_target(fc_web DEPENDS ${web_out}/web_assets.inc)
 add_dependencies(fc_node fc_web)
 set_source_files_properties(control/i18n/files.c http/page/assets.c PROPERTIES
     OBJECT_DEPENDS "${web_out}/web_assets.inc;${web_out}/web_version.inc;${web_out}/index.html"
     COMPILE_DEFINITIONS "FC_WEB_FILES=\"${web_out}/web_assets.inc\";FC_WEB_VERSION_FILE=\"${web_out}/web_version.inc\"")
-foreach(package noble-hashes noble-ed25519)
+foreach(package idiomorph noble-hashes noble-ed25519)
     install(FILES web/vendor/${package}/LICENSE DESTINATION share/doc/fedcat/web
             RENAME LICENSE.${package} COMPONENT node)
 endforeach()

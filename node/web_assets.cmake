@@ -1,6 +1,6 @@
 # Lists the files of the page for node/control/i18n/files.c, and writes the page itself with the version of them all
 # in its links: a file of one version is never asked for by a page of another.
-#   cmake -D WEB=... -D EUROPE=... -D TABLES=... -D OUT=... -P web_assets.cmake
+#   cmake -D WEB=... -D EUROPE=... -D OUT=... -P web_assets.cmake
 cmake_minimum_required(VERSION 4.4)
 set(types_html "text/html; charset=utf-8")
 set(types_css "text/css; charset=utf-8")
@@ -28,10 +28,6 @@ foreach(file ${files})
     add(${file} ${WEB}/${file})
 endforeach()
 add(europe.json ${EUROPE})
-foreach(table ${TABLES}) # js/facets.js is made of them
-    file(SHA256 ${table} hash)
-    string(APPEND hashes "js/facets.js ${hash}\n")
-endforeach()
 file(READ ${WEB}/index.html page)
 string(SHA256 version "${hashes}${page}")
 string(SUBSTRING ${version} 0 12 version)

@@ -7,63 +7,19 @@ import type { Feed, Shown } from "../packaging/npm/index.js";
 
 type Schemas = components["schemas"];
 export type Change = Schemas["Change"];
-export type DataFile = Schemas["File"];
 export type Decision = Schemas["Decision"];
-export type Description = Schemas["Description"];
-export type FilePage = Schemas["FilePage"];
 export type Text = Schemas["Text"];
-export type Row = Schemas["Row"];
-export type RowItem = Row["items"][number];
 export type Entry = Schemas["Entry"];
 export type Hit = Schemas["Hit"];
 export type Participant = Schemas["Participant"];
 export type Problem = Schemas["Problem"];
-export type SearchPage = Schemas["SearchPage"];
-export type Overview = Schemas["Overview"];
-export type Interpreted = Schemas["Interpreted"];
-export type SearchPart = Schemas["SearchPart"];
-export type Status = Schemas["Status"];
 export type Violation = Schemas["Violation"];
-export type EntryVerdict = Schemas["EntryVerdict"];
 export type ViolationReport = Schemas["ViolationReport"];
-export type Negotiation = NonNullable<Entry["negotiation"]>;
-
-/** What a document says of itself, and what the page adds from a search hit or from the provider's entry. */
-export type About = Schemas["About"] & { country_note?: string; provider_contact?: Row };
 
 /* -- the page ------------------------------------------------------------------------------------ */
 
 /** What `h` and `replace` take as children. They leave out false, null and undefined. */
 export type Content = Node | string | false | null | undefined | Content[];
-
-/** A search as its address has it. `chosen` has the values of each filter's parameter. */
-export interface Asked {
-  text: string;
-  chosen: Map<string, string[]>;
-  without: string[];
-  sort: string;
-  currency: string;
-  unstated: string;
-  /** Those that the reader has added to the table of machines. */
-  columns: string[];
-  asWords: boolean;
-}
-
-/** A row that has been laid out. Its label is the message "field.NAME". */
-export type Fact = [name: string, value: Content];
-
-/** What main.js passes to a view's `open`. */
-export interface ViewContext {
-  place: HTMLElement;
-  signal: AbortSignal;
-  go: (address: string) => void;
-}
-
-/** What `open` returns. `update` shows the view again after the address has changed. */
-export interface View {
-  title: string;
-  update: () => Promise<unknown>;
-}
 
 /* -- signed records, with the fields that the follower reads (js/proof/record.js) ---------------- */
 

@@ -1,335 +1,271 @@
-/* Lays out an entry's rows and warnings as HTML. An "item" is one value of a row. A "certificate"
- * here is a certification such as ISO 27001, and its "standing" says how far it can be relied on:
- * attested, merely claimed, ended and so on. Other items have FC_ROW_NO_STANDING. */
+/* An "item" is one value of a row. A "certificate" here is a certification such as ISO 27001, and
+ * its "standing" says how far it can be relied on: attested, merely claimed, ended and so on. */
 #include "node/http/html/page_facts.h"
 
-#include <stdio.h>
-#include <string.h>
+#include "node/control/render/dataset_files.h"
+#include "store/util/text.h"
 
-#include "node/control/i18n/locale.h"
-#include "node/control/i18n/stated_by.h"
-#include "node/control/i18n/title.h"
-#include "node/control/rpc/entry_warnings.h"
-#include "node/http/html/page_layout.h"
-#include "store/util/append.h"
-#include "store/util/url.h"
+enum { FOLD_CHARACTERS = 240, URL_BYTES = 56 };
 
 /* -- items ------------------------------------------------------------------------------------- */
 
-static void put_text(const struct fc_html_page *page, const struct fc_row_item *item,
-                     struct fc_buf *out)
+/* A URL without its scheme, and cut if it is long. Other text is unchanged. */
+static const char *short_url(struct fc_html_page *page, const char *text)
 {
-    if (item->is_heading)
-        fc_markup(out, nullptr, "<em>%s</em>", item->text);
-    else if (item->href && item->href[0] == '/')
-        fc_markup(out, nullptr, "<a rel=\"nofollow\" href=\"%s%s\">%s</a>", page->root, item->href,
-                  item->text);
-    else if (item->href)
-        fc_markup(out, nullptr, "<a rel=\"nofollow ugc noreferrer noopener\" href=\"%s\">%s</a>",
-                  item->href, item->text);
-    else if (item->text)
-        fc_markup(out, nullptr, "%s", item->text);
+    if (!fc_files_is_link(text))
+        return text;
+    struct fc_span rest = fc_span_str(strstr(text, "://") + strlen("://"));
+    if (fc_span_has_at(rest, 0, "www."))
+        rest = fc_span_from(rest, strlen("www."));
+    if (rest.len > 0 && rest.data[rest.len - 1] == '/')
+        rest.len--;
+    if (rest.len <= URL_BYTES + strlen("…"))
+        return fc_page_copy(page, rest);
+    return fc_page_format(page, "%.*s…", (int)fc_utf8_fit(rest, URL_BYTES), rest.data);
 }
 
-static void put_warning(const struct fc_row_item *item, struct fc_buf *out)
+static void put_text(struct fc_html_page *page, const struct fc_row_item *item)
+{
+    if (!item->text)
+        return;
+    if (item->is_heading) {
+        fc_page_put(page, "<em>%s</em>", item->text);
+    } else if (!item->href) {
+        fc_page_put(page, "%s", item->text);
+    } else if (fc_files_is_link(item->href)) {
+        const char *text = short_url(page, item->text);
+        fc_page_put(page, "<a href=\"%s\"" FC_ELSEWHERE "%s>%s</a>", item->href,
+                    strcmp(text, item->href) != 0 ? " data-elsewhere" : "", text);
+    } else {
+        fc_page_put(page, "<a rel=\"nofollow\" href=\"%s%s\">%s</a>",
+                    item->href[0] == '/' ? page->root : "", item->href, item->text);
+    }
+}
+
+static void put_warning(struct fc_html_page *page, const struct fc_row_item *item)
 {
     if (item->warning)
-        fc_markup(out, nullptr, " <span class=\"badge warn\">%s</span>", item->warning);
+        fc_page_put(page, "%s<span class=\"badge warn\">%s</span>", item->text ? " " : "",
+                    item->warning);
+}
+
+static void put_item(struct fc_html_page *page, const struct fc_row_item *item)
+{
+    put_text(page, item);
+    put_warning(page, item);
+    if (item->note)
+        fc_page_put(page, "%s<span class=\"small muted\">%s</span>",
+                    item->text || item->warning ? " " : "", item->note);
 }
 
 /* Appends who attested a certificate and until when, and the link to the evidence. */
-static void put_source(const struct fc_html_page *page, const struct fc_row_item *item,
-                       struct fc_buf *out)
+static void put_source(struct fc_html_page *page, const struct fc_row_item *item)
 {
     if (!item->note && !item->evidence.href)
         return;
-    fc_markup(out, nullptr, "<div class=\"source small muted\">%s", item->note ? item->note : "");
+    fc_page_put(page, "<div class=\"source small muted\">%s", item->note ? item->note : "");
     if (item->evidence.href)
-        fc_markup(out, nullptr, " <a rel=\"nofollow\" href=\"%s%s\">%s</a>", page->root,
-                  item->evidence.href, item->evidence.text);
-    fc_markup(out, nullptr, "</div>");
-}
-
-static void put_certificate(const struct fc_html_page *page, const struct fc_row_item *item,
-                            struct fc_buf *out)
-{
-    fc_markup(
-        out, nullptr,
-        "<div class=\"certificate\" data-standing=\"%s\"><span class=\"standing\">%s</span> <bdi>",
-        fc_row_standing_name(item->standing), item->standing_text);
-    put_text(page, item, out);
-    fc_markup(out, nullptr, "</bdi>");
-    put_warning(item, out);
-    put_source(page, item, out);
-    fc_markup(out, nullptr, "</div>");
-}
-
-static void put_items(const struct fc_html_page *page, const struct fc_fact_row *row,
-                      const char *separator, struct fc_buf *out)
-{
-    const size_t start = out->len;
-    for (uint32_t i = 0; i < row->count; i++) {
-        const struct fc_row_item *item = &row->items[i];
-        if (!fc_row_item_is_visible(item))
-            continue;
-        if (item->standing != FC_ROW_NO_STANDING) {
-            put_certificate(page, item, out);
-            continue;
-        }
-        fc_buf_text(out, out->len > start ? separator : "");
-        put_text(page, item, out);
-        put_warning(item, out);
-        if (item->note)
-            fc_markup(out, nullptr, " <span class=\"small muted\">%s</span>", item->note);
-    }
-}
-
-void fc_page_file_rows(const struct fc_html_page *page, const struct fc_fact_rows *rows,
-                       struct fc_buf *out)
-{
-    for (uint32_t i = 0; i < rows->count; i++) {
-        if (!fc_row_is_visible(&rows->list[i]))
-            continue;
-        fc_buf_text(out,
-                    rows->list[i].layout == FC_ROW_TAGS ? "<span class=\"format\">" : "<span>");
-        put_items(page, &rows->list[i], ", ", out);
-        fc_buf_text(out, "</span> ");
-    }
+        fc_page_put(page, " <a rel=\"nofollow\" href=\"%s%s\">%s</a>", page->root,
+                    item->evidence.href, item->evidence.text);
+    fc_page_put(page, "</div>");
 }
 
 void fc_page_certificate(struct fc_html_page *page, const struct fc_row_item *item)
 {
-    struct fc_buf *out = &page->main;
-    fc_markup(out, nullptr, "<li data-standing=\"%s\">", fc_row_standing_name(item->standing));
+    fc_page_put(page, "<li data-standing=\"%s\">", fc_row_standing_name(item->standing));
     if (item->evidence.href)
-        fc_markup(out, nullptr, "<details><summary>");
+        fc_page_put(page, "<details><summary>");
     if (item->brief)
-        fc_markup(
-            out, nullptr,
+        fc_page_put(
+            page,
             "<span class=\"standing\" title=\"%s\"><span class=\"unseen\">%s: </span>%s</span>",
             item->text, item->standing_text, item->brief);
     else
-        fc_markup(out, nullptr, "<span class=\"standing\">%s</span>", item->text);
-    put_warning(item, out);
+        fc_page_put(page, "<span class=\"standing\">%s</span>", item->text);
+    put_warning(page, item);
     if (item->evidence.href) {
-        fc_markup(out, nullptr, "</summary>");
-        put_source(page, item, out);
-        fc_markup(out, nullptr, "</details>");
+        fc_page_put(page, "</summary>");
+        put_source(page, item);
+        fc_page_put(page, "</details>");
     }
-    fc_markup(out, nullptr, "</li>");
+    fc_page_put(page, "</li>");
 }
 
-void fc_page_card_certificates(struct fc_html_page *page, const struct fc_fact_rows *rows)
+static void put_mark(struct fc_html_page *page, const struct fc_row_item *mark)
 {
-    const size_t start = page->main.len;
-    for (uint32_t i = 0; i < rows->count; i++) {
-        for (uint32_t k = 0; k < rows->list[i].card_item_count; k++) {
-            if (page->main.len == start)
-                fc_markup(&page->main, nullptr, "<ul class=\"certificates\">");
-            fc_page_certificate(page, &rows->list[i].card_items[k]);
-        }
-    }
-    if (page->main.len > start)
-        fc_markup(&page->main, nullptr, "</ul>");
+    if (mark->standing != FC_ROW_NO_STANDING)
+        fc_page_certificate(page, mark);
+    else if (mark->warning)
+        fc_page_put(page, "<li class=\"badge warn\">%s</li>", mark->warning);
+    else if (mark->note)
+        fc_page_put(page,
+                    "<li class=\"badge\" title=\"%s\">%s<span class=\"unseen\">: %s</span></li>",
+                    mark->note, mark->text, mark->note);
+    else
+        fc_page_put(page, "<li class=\"badge\">%s</li>", mark->text);
 }
 
-/* -- lists ------------------------------------------------------------------------------------- */
-
-/* An HTML <dl> being built. */
-struct definition_list {
-    struct fc_html_page *page;
-    struct fc_buf rows, value; /* the markup of the finished rows, and of the current <dd> */
-};
-
-static void end_list(struct definition_list *list)
+void fc_page_marks(struct fc_html_page *page, const struct fc_row_item *marks, uint32_t count)
 {
-    struct fc_buf *out = &list->page->main;
-    if (list->rows.len > 0) {
-        fc_markup(out, nullptr, "<dl class=\"facts card\">\n");
-        fc_buf_append(out, list->rows.data, list->rows.len);
-        fc_markup(out, nullptr, "</dl>\n");
-    }
-    out->failed |= list->rows.failed;
-    fc_buf_finish(&list->rows);
-    fc_buf_finish(&list->value);
+    const struct fc_page_block list = fc_page_block_begin(page, "<ul class=\"certificates\">");
+    for (uint32_t i = 0; i < count; i++)
+        put_mark(page, &marks[i]);
+    (void)fc_page_block_end(page, list, "</ul>");
 }
 
-/* Makes a row of the value that was written, unless that is empty. */
-static void end_row(struct definition_list *list, const char *label)
+/* -- layouts ----------------------------------------------------------------------------------- */
+
+static void put_line(struct fc_html_page *page, const struct fc_row_item *item)
 {
-    if (list->value.len > 0) {
-        fc_markup(&list->rows, nullptr, "<dt>%s</dt><dd>", label);
-        fc_buf_append(&list->rows, list->value.data, list->value.len);
-        fc_markup(&list->rows, nullptr, "</dd>\n");
+    if (item->standing == FC_ROW_NO_STANDING) {
+        fc_page_put(page, "<div>");
+        put_item(page, item);
+    } else {
+        fc_page_put(page,
+                    "<div class=\"certificate\" data-standing=\"%s\">"
+                    "<span class=\"standing\">%s</span> <bdi>",
+                    fc_row_standing_name(item->standing), item->standing_text);
+        put_text(page, item);
+        fc_page_put(page, "</bdi>");
+        put_warning(page, item);
+        put_source(page, item);
     }
-    list->rows.failed |= list->value.failed;
-    fc_buf_clear(&list->value);
+    fc_page_put(page, "</div>");
 }
 
-/* The basis is a sentence that says what the row rests on, so that a claim is not mistaken for a
- * checked fact. */
-static void put_basis(const struct fc_html_page *page, const struct fc_fact_row *row,
-                      struct fc_buf *out)
+/* Returns the first words of a row that is long enough to be folded behind them, or NULL. */
+static const char *folded_start(struct fc_html_page *page, const struct fc_fact_row *row)
 {
+    /* These decide a purchase. */
+    static const char *const never_folded[] = {
+        "price",        "monthly", "labels",     "provider_attested", "not_counted", "locations",
+        "jurisdiction", "exit",    "conditions", "contact",           nullptr};
+    struct fc_buf all = {};
+    bool is_cut;
+    if (fc_span_is_one_of(fc_span_str(row->name), never_folded))
+        return nullptr;
+    for (uint32_t i = 0; i < row->count; i++) {
+        const struct fc_row_item *item = &row->items[i];
+        if (item->text)
+            fc_buf_format(&all, "%s%s", all.len > 0 ? " · " : "", short_url(page, item->text));
+        if (item->note)
+            fc_buf_format(&all, " %s", item->note);
+    }
+    const struct fc_span text = fc_span_str(fc_page_take(page, &all));
+    if (fc_utf8_length(text) <= FOLD_CHARACTERS)
+        return nullptr;
+    struct fc_span start = fc_markup_excerpt(text, FOLD_CHARACTERS / 2, &is_cut);
+    while (start.len > 0 && strchr(".,; ", start.data[start.len - 1]))
+        start.len--;
+    return fc_page_copy(page, start);
+}
+
+static void put_lines(struct fc_html_page *page, const struct fc_fact_row *row)
+{
+    const char *start = folded_start(page, row);
+    if (start)
+        fc_page_put(
+            page, "<details class=\"long\"><summary><span>%s…</span> {participant.more}</summary>",
+            start);
+    fc_page_put(page, "<div>");
+    for (uint32_t i = 0; i < row->count; i++)
+        if (fc_row_item_is_visible(&row->items[i]))
+            put_line(page, &row->items[i]);
+    fc_page_put(page, start ? "</div></details>" : "</div>");
+}
+
+static void put_list(struct fc_html_page *page, const struct fc_fact_row *row)
+{
+    const char *separator = "";
+    for (uint32_t i = 0; i < row->count; i++) {
+        if (!fc_row_item_is_visible(&row->items[i]))
+            continue;
+        fc_page_put(page, "%s", separator);
+        put_item(page, &row->items[i]);
+        separator = ", ";
+    }
+}
+
+static void put_tags(struct fc_html_page *page, const struct fc_fact_row *row)
+{
+    fc_page_put(page, "<span class=\"row tags\">");
+    for (const struct fc_row_item *item = row->items; item < row->items + row->count; item++)
+        if (item->text && item->href)
+            fc_page_put(page, "<a class=\"badge\" rel=\"nofollow\" href=\"%s%s\">%s</a> ",
+                        item->href[0] == '/' ? page->root : "", item->href, item->text);
+        else if (item->text)
+            fc_page_put(page, "<span class=\"badge\">%s</span> ", item->text);
+    fc_page_put(page, "</span>");
+}
+
+static void put_codes(struct fc_html_page *page, const struct fc_fact_row *row)
+{
+    for (const struct fc_row_item *item = row->items; item < row->items + row->count; item++) {
+        if (!item->text)
+            continue;
+        fc_page_put(page, "<div>");
+        fc_page_copied(page, item->text, item->href && fc_files_is_link(item->text));
+        fc_page_put(page, "</div>");
+    }
+}
+
+/* -- rows -------------------------------------------------------------------------------------- */
+
+void fc_page_row_value(struct fc_html_page *page, const struct fc_fact_row *row)
+{
+    static void (*const layouts[])(struct fc_html_page *,
+                                   const struct fc_fact_row *) = {[FC_ROW_LINES] = put_lines,
+                                                                  [FC_ROW_LIST] = put_list,
+                                                                  [FC_ROW_TAGS] = put_tags,
+                                                                  [FC_ROW_CODES] = put_codes};
+    layouts[row->layout](page, row);
     if (!row->basis)
         return;
-    fc_markup(out, nullptr, "<div class=\"small muted basis\">%s", row->basis);
+    fc_page_put(page, "<div class=\"small muted basis\">%s", row->basis);
     for (uint32_t i = 0; i < row->source_count; i++) {
-        if (i == 0)
-            fc_markup(out, page->words, " {field.origin}: ");
-        else
-            fc_buf_text(out, " · ");
-        put_text(page, &row->sources[i], out);
+        fc_page_put(page, i == 0 ? " {field.origin}: " : " · ");
+        put_text(page, &row->sources[i]);
     }
-    fc_markup(out, nullptr, "</div>");
+    fc_page_put(page, "</div>");
 }
 
-/* As in the row "origin", only a service is marked as a copy. */
-static void put_copier(const struct fc_html_page *page, const struct fc_description *description,
-                       struct fc_buf *out)
+void fc_page_fact_begin(struct fc_html_page *page, const char *name)
 {
-    const struct fc_provenance *provenance = description->provenance;
-    struct fc_buf text = {};
-    if (!provenance || provenance->origin != FC_OFFER_COPY ||
-        strcmp(description->kind, "service") != 0)
+    fc_page_put(page, "<dt>%s</dt><dd data-row=\"%s\">", fc_page_word(page, "field", name), name);
+}
+
+void fc_page_fact(struct fc_html_page *page, const struct fc_fact_row *row)
+{
+    if (!row || !fc_row_is_visible(row))
         return;
-    fc_stated_by_append(page->words, provenance->origin,
-                        fc_span_str(provenance->signer ? provenance->signer : ""), &text);
-    fc_markup(out, nullptr, "<div class=\"small muted\">%.*s</div>", FC_SPAN_ARGS(text));
-    out->failed |= text.failed;
-    fc_buf_finish(&text);
+    fc_page_fact_begin(page, row->name);
+    fc_page_row_value(page, row);
+    fc_page_put(page, "</dd>\n");
 }
 
-static void put_section(struct definition_list *list, const struct fc_fact_rows *rows,
-                        enum fc_row_section section)
+void fc_page_section_facts(struct fc_html_page *page, const struct fc_fact_rows *rows,
+                           enum fc_row_section section)
 {
-    for (uint32_t i = 0; i < rows->count; i++) {
-        const struct fc_fact_row *row = &rows->list[i];
-        if (row->section != section)
-            continue;
-        put_items(list->page, row,
-                  row->layout == FC_ROW_LIST || row->layout == FC_ROW_TAGS ? ", " : "<br>",
-                  &list->value);
-        put_basis(list->page, row, &list->value);
-        end_row(list, row->label);
-    }
+    for (uint32_t i = 0; i < rows->count; i++)
+        if (rows->list[i].section == section)
+            fc_page_fact(page, &rows->list[i]);
 }
 
-/* Adds a row for the provider, with a link to all its offers, and a row for its country. The link
- * identifies the provider by its IRI or, as many documents give none, by its name in the document's
- * own language. `name` is shown if the document does not name the provider. */
-static void put_provider_rows(struct definition_list *list,
-                              const struct fc_description *description, struct fc_span name,
-                              struct fc_span member)
+void fc_page_inline_row(struct fc_html_page *page, const struct fc_fact_row *row)
 {
-    const struct fc_html_page *page = list->page;
-    const struct fc_desc_agent *provider = &description->provider;
-    const struct fc_desc_text *original_name =
-        fc_desc_text_for(provider->names, nullptr, description->language);
-    const char *id = provider->iri;
-    if (!id && original_name)
-        id = original_name->text;
-    const char *country = description->country ? description->country : provider->country;
-    /* If the document names the provider, show that name in the reader's language. */
-    if (original_name)
-        name = fc_title_provider(
-            fc_span_str(
-                fc_desc_text_for(provider->names, page->languages, description->language)->text),
-            member);
-
-    if (id && name.len > 0) {
-        struct fc_buf encoded = {};
-        fc_percent_encode(fc_span_str(id), &encoded);
-        fc_markup(&list->value, nullptr, "<a href=\"%s/provider?id=%.*s\">%.*s</a>", page->root,
-                  FC_SPAN_ARGS(encoded), FC_SPAN_ARGS(name));
-        fc_buf_finish(&encoded);
-        end_row(list, fc_word(page->words, "field.provider"));
-    }
-    if (country) {
-        fc_markup_text(&list->value, fc_locale_country_name(page->words, fc_span_str(country)));
-        put_copier(page, description, &list->value);
-        end_row(list, fc_word(page->words, "field.country"));
-    }
-}
-
-void fc_page_key_facts(struct fc_html_page *page, const struct fc_fact_rows *rows)
-{
-    struct definition_list list = {.page = page};
-    put_section(&list, rows, FC_ROW_KEY);
-    end_list(&list);
-}
-
-void fc_page_facts(struct fc_html_page *page, const struct fc_description *description,
-                   const struct fc_fact_rows *rows, struct fc_span provider, struct fc_span member)
-{
-    struct definition_list list = {.page = page};
-    put_provider_rows(&list, description, provider, member);
-    put_section(&list, rows, FC_ROW_PARTY);
-    put_section(&list, rows, FC_ROW_ACCESS);
-    put_section(&list, rows, FC_ROW_DETAILS);
-    end_list(&list);
-}
-
-static void put_code_row(struct definition_list *list, const char *label_key, const char *text)
-{
-    if (text)
-        fc_markup(&list->value, nullptr, "<code>%s</code>", text);
-    end_row(list, fc_word(list->page->words, label_key));
-}
-
-void fc_page_negotiation(struct fc_html_page *page, const struct fc_description *description,
-                         const struct fc_json_value *negotiation)
-{
-    const char *connector =
-        negotiation ? fc_json_get_text(negotiation, "connector") : description->connector;
-    const struct fc_json_value *offers = fc_json_get(negotiation, "offer_ids");
-    struct definition_list list = {.page = page};
-    if (!connector)
+    if (row->layout != FC_ROW_TAGS) {
+        const struct fc_page_block span = fc_page_block_begin(page, "<span>");
+        put_list(page, row);
+        (void)fc_page_block_end(page, span, "</span> ");
         return;
-    if (negotiation)
-        fc_markup(&page->main, page->words, "<p>{offer.negotiate}</p>\n");
-    put_code_row(&list, "field.connector", connector);
-    put_code_row(&list, "field.participant_id", fc_json_get_text(negotiation, "participant_id"));
-    put_code_row(&list, "field.dataset_id", fc_json_get_text(negotiation, "asset_id"));
-    for (size_t i = 0; i < fc_json_count(offers); i++)
-        put_code_row(&list, "field.offer_id", fc_json_as_text(fc_json_at(offers, i)));
-    end_list(&list);
-}
-
-/* -- warnings ---------------------------------------------------------------------------------- */
-
-/* Appends `text`, with the participant's name in place of each "{name}". */
-static void put_explanation(struct fc_html_page *page, const char *text, struct fc_span member)
-{
-    const char *placeholder = strstr(text, "{name}");
-    while (placeholder) {
-        fc_markup(&page->main, nullptr, "%.*s<bdi>%.*s</bdi>", (int)(placeholder - text), text,
-                  FC_SPAN_ARGS(member));
-        text = placeholder + strlen("{name}");
-        placeholder = strstr(text, "{name}");
     }
-    fc_markup(&page->main, nullptr, "%s", text);
-}
-
-void fc_page_warnings(struct fc_html_page *page, uint32_t warnings, const struct fc_span *member)
-{
-    for (unsigned i = 0; i < FC_WARNINGS; i++) {
-        const struct fc_warning_definition *warning = &fc_warnings[i];
-        char key[48];
-        if (!(warnings & (1U << i)))
-            continue;
-        (void)snprintf(key, sizeof key, "state.%s", warning->name);
-        fc_markup(&page->main, nullptr, "<p><span class=\"badge %s\">%s</span>",
-                  warning->grave ? "bad" : "warn", fc_word(page->words, key));
-        if (member && warning->explanation) {
-            fc_markup(&page->main, nullptr, " ");
-            put_explanation(page, fc_word(page->words, warning->explanation), *member);
-        }
-        fc_markup(&page->main, nullptr, "</p>\n");
-    }
+    for (uint32_t i = 0; i < row->count; i++)
+        if (row->items[i].text)
+            fc_page_put(page, "<span class=\"format\">%s</span> ", row->items[i].text);
 }
 
 struct fc_row_reader fc_page_row_reader(const struct fc_html_page *page)
 {
-    return (struct fc_row_reader){page->words, page->languages, fc_http_now_ms(page->call)};
+    return (struct fc_row_reader){
+        .words = page->words, .languages = page->languages, .now_ms = fc_http_now_ms(page->call)};
 }

@@ -1,41 +1,29 @@
-/* Renders an entry's facts and warnings as HTML. The facts come as "rows" (fact_rows.h). A row is a
- * label, such as "Licence", with one or more values, and belongs to one section of the page. A
- * "card" is the summary of an entry in a list of search results.
- *
- * The functions append to the page's `main` buffer, unless they have a parameter `out`. */
+/* Lays out an entry's rows (fact_rows.h). A row is a label, such as "Licence", with one or more
+ * values. A "card" is the summary of an entry in a list of search results. */
 #ifndef FC_NODE_HTTP_HTML_PAGE_FACTS_H
 #define FC_NODE_HTTP_HTML_PAGE_FACTS_H
 
 #include "node/control/rows/fact_rows.h"
-#include "node/http/html/page_layout.h"
+#include "node/http/html/parts.h"
 
-/* Appends the most important facts, which are the rows of the section FC_ROW_KEY. */
-void fc_page_key_facts(struct fc_html_page *page, const struct fc_fact_rows *rows);
+/* Appends a row's values, and whose statement they are. */
+void fc_page_row_value(struct fc_html_page *page, const struct fc_fact_row *row);
 
-/* Appends all other rows. `provider` is the name to show if the document does not name its
- * provider, and `member` is the participant's name. */
-void fc_page_facts(struct fc_html_page *page, const struct fc_description *description,
-                   const struct fc_fact_rows *rows, struct fc_span provider, struct fc_span member);
+/* These append the <dt> and the <dd> of a row, or of each row of a section. */
+void fc_page_fact(struct fc_html_page *page, const struct fc_fact_row *row);
+void fc_page_section_facts(struct fc_html_page *page, const struct fc_fact_rows *rows,
+                           enum fc_row_section section);
+/* Appends the <dt> of the field with this name, and opens its <dd>. */
+void fc_page_fact_begin(struct fc_html_page *page, const char *name);
 
-/* Appends the identifiers that a connector needs to negotiate a contract for the offer.
- * `negotiation` is the JSON from fc_dsp_negotiation, or NULL. */
-void fc_page_negotiation(struct fc_html_page *page, const struct fc_description *description,
-                         const struct fc_json_value *negotiation);
+/* Appends a row's values on one line, or each of its tags as a format. */
+void fc_page_inline_row(struct fc_html_page *page, const struct fc_fact_row *row);
 
-/* Appends the certifications, such as ISO 27001, that the rows provide for a card. An attested one
- * can be expanded to show who attested it. */
-void fc_page_card_certificates(struct fc_html_page *page, const struct fc_fact_rows *rows);
-
-/* Appends a badge for each bit of `warnings` (node/control/rpc/entry_warnings.h). If `member`, the
- * name of the entry's participant, is not NULL, an explanation follows each badge. */
-void fc_page_warnings(struct fc_html_page *page, uint32_t warnings, const struct fc_span *member);
-
-/* Appends one certificate as an item of a list. One click on an attestation shows its source. */
+/* Appends a certificate as an item of a list. One click on an attestation shows its source. */
 void fc_page_certificate(struct fc_html_page *page, const struct fc_row_item *item);
 
-/* Appends the rows of a file to `out`, on one line. */
-void fc_page_file_rows(const struct fc_html_page *page, const struct fc_fact_rows *rows,
-                       struct fc_buf *out);
+/* Appends a machine's marks, as a list. */
+void fc_page_marks(struct fc_html_page *page, const struct fc_row_item *marks, uint32_t count);
 
 /* Returns the visitor's languages and the current time, which are needed to build rows. The result
  * borrows from the page. */

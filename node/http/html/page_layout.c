@@ -4,19 +4,19 @@
 #include <string.h>
 
 #include "node/control/i18n/files.h"
-#include "node/http/server/privacy.h"
+#include "node/http/html/frame.h"
 #include "node/http/server/site_branding.h"
 #include "store/util/append.h"
 #include "store/util/crypto.h"
 
 enum { SUMMARY_BYTES = 300 }; /* for the description; previews show less */
 
-/* Content Security Policy: no external resources, only our scripts, no markup built from strings.
- */
+/* Content Security Policy: no external resources, and only our scripts. The one policy of
+ * Trusted Types is for markup that this server has written (node/web/js/dom.js). */
 static const char policy[] =
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
     "base-uri 'none'; form-action 'self'; frame-ancestors 'none'; "
-    "require-trusted-types-for 'script'; trusted-types 'none'";
+    "require-trusted-types-for 'script'; trusted-types served";
 
 const char *fc_page_catalogue_url(const struct fc_http_call *call, char base[FC_HTTP_BASE_BYTES])
 {
@@ -34,24 +34,31 @@ void fc_page_begin(struct fc_http_call *call, struct fc_html_page *page)
     page->words = fc_words_choose(page->languages);
 }
 
+void fc_page_describe(struct fc_html_page *page, const char *path, const char *title,
+                      const char *lead)
+{
+    fc_buf_text(&page->path, path);
+    fc_buf_text(&page->title, fc_word(page->words, title));
+    fc_buf_text(&page->summary, fc_word(page->words, lead));
+    page->is_translated = true;
+    page->section = path;
+}
+
 void fc_page_put_heading(struct fc_html_page *page, const char *path, const char *title,
                          const char *lead)
 {
-    title = fc_word(page->words, title);
-    lead = fc_word(page->words, lead);
-    fc_buf_text(&page->path, path);
-    fc_buf_text(&page->title, title);
-    fc_buf_text(&page->summary, lead);
-    page->is_translated = true;
-    fc_markup(&page->main, nullptr, "<h1>%s</h1>\n<p class=\"lead\">%s</p>\n", title, lead);
+    fc_page_describe(page, path, title, lead);
+    fc_markup(&page->main, nullptr, "<h1>%s</h1>\n<p class=\"lead\">%s</p>\n",
+              fc_word(page->words, title), fc_word(page->words, lead));
 }
 
 void fc_page_finish(struct fc_html_page *page)
 {
-    struct fc_buf *texts[] = {&page->title,      &page->summary, &page->path, &page->feed_query,
-                              &page->link_query, &page->head,    &page->main};
+    struct fc_buf *texts[] = {&page->title,      &page->summary, &page->path,
+                              &page->feed_query, &page->head,    &page->main};
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
         fc_buf_finish(texts[i]);
+    fc_arena_finish(&page->texts);
 }
 
 /* -- the head ---------------------------------------------------------------------------------- */
@@ -95,18 +102,15 @@ static void put_feeds(struct fc_buf *out, const struct fc_html_page *page)
     if (!page->has_feed)
         return;
     for (size_t i = 0; i < sizeof feeds / sizeof feeds[0]; i++) {
-        fc_markup(out, nullptr,
-                  "<link rel=\"alternate\" type=\"%s\" title=\"%.*s\" href=\"%s%s%s%.*s",
-                  feeds[i].type, FC_SPAN_ARGS(page->title), page->root, feeds[i].path,
-                  page->feed_query.len ? "?" : "", FC_SPAN_ARGS(page->feed_query));
-        if (page->feed_currency)
-            fc_markup(out, nullptr, "&amp;currency=%s", page->feed_currency);
-        fc_markup(out, nullptr, "\" data-here>\n");
+        fc_markup(
+            out, nullptr,
+            "<link rel=\"alternate\" type=\"%s\" title=\"%.*s\" href=\"%s%s%s%.*s\" data-here>\n",
+            feeds[i].type, FC_SPAN_ARGS(page->title), page->root, feeds[i].path,
+            page->feed_query.len ? "?" : "", FC_SPAN_ARGS(page->feed_query));
     }
 }
 
-/* Elements marked "data-here" describe only this page: the script removes them when it navigates.
- */
+/* Elements marked "data-here" describe only this page: the script replaces them in a swap. */
 static void put_head(struct fc_buf *out, const struct fc_html_page *page)
 {
     bool truncated;
@@ -147,41 +151,8 @@ static void put_head(struct fc_buf *out, const struct fc_html_page *page)
 
 /* -- the document ------------------------------------------------------------------------------ */
 
-static void put_brand(struct fc_buf *out, const struct fc_html_page *page)
-{
-    struct fc_span name = fc_site_name(page->call);
-    if (fc_site_logo(page->call)->media_type)
-        fc_markup(out, nullptr, "<img src=\"%s/logo\" height=\"32\" alt=\"\">", page->root);
-    fc_markup(out, nullptr, "<bdi>%.*s</bdi>", (int)name.len, (const char *)name.data);
-}
-
-static void put_site_links(struct fc_buf *out, const struct fc_html_page *page)
-{
-    const struct fc_config_site *site = fc_site_config(page->call);
-    const struct {
-        const char *message, *url;
-    } links[] = {{"site.about", site->about_url},
-                 {"site.imprint", site->imprint_url},
-                 {"site.privacy", site->privacy_url},
-                 {"site.accessibility", site->accessibility_url}};
-    for (size_t i = 0; i < sizeof links / sizeof links[0]; i++)
-        if (links[i].url && links[i].url[0])
-            fc_markup(out, nullptr, "<a href=\"%s\" data-message=\"%s\">%s</a> ", links[i].url,
-                      links[i].message, fc_word(page->words, links[i].message));
-}
-
-static void put_account_link(struct fc_buf *out, const struct fc_html_page *page)
-{
-    const struct fc_caller *caller = fc_http_caller(page->call);
-    fc_markup(out, page->words, "<li><a href=\"%s/account\">{nav.account}", page->root);
-    if (caller->session)
-        fc_markup(out, nullptr, " <bdi class=\"user\">%s</bdi>", caller->name);
-    fc_markup(out, nullptr, "</a></li>\n");
-}
-
 /* Expands a "{key}" placeholder of node/web/index.html: a part of the page, else a message. */
-static void expand_placeholder(struct fc_buf *out, const struct fc_html_page *page,
-                               struct fc_span key)
+static void expand_placeholder(struct fc_buf *out, struct fc_html_page *page, struct fc_span key)
 {
     char name[64], base[FC_HTTP_BASE_BYTES];
     snprintf(name, sizeof name, "%.*s", FC_SPAN_ARGS(key));
@@ -189,23 +160,19 @@ static void expand_placeholder(struct fc_buf *out, const struct fc_html_page *pa
         fc_markup(out, nullptr, "%s", page->root);
     } else if (strcmp(name, "base") == 0) { /* previews need absolute URLs */
         fc_markup(out, nullptr, "%s", fc_http_base(page->call, base));
-    } else if (strcmp(name, "language") == 0) {
+    } else if (strcmp(name, "tag") == 0) {
         fc_markup(out, nullptr, "%s", fc_words_language(page->words));
     } else if (strcmp(name, "head") == 0) {
         put_head(out, page);
-    } else if (strcmp(name, "brand") == 0) {
-        put_brand(out, page);
-    } else if (strcmp(name, "site_links") == 0) {
-        put_site_links(out, page);
-    } else if (strcmp(name, "account_link") == 0) {
-        if (fc_http_offers_sign_in(page->call))
-            put_account_link(out, page);
-    } else if (strcmp(name, "skip_link") == 0) {
-        fc_markup(out, nullptr, "<a class=\"skip\" href=\"#%s\">%s</a>",
-                  page->has_results ? "results" : "main",
-                  fc_word(page->words, page->has_results ? "skip_results" : "skip"));
+    } else if (strcmp(name, "header") == 0) {
+        fc_frame_header(out, page);
     } else if (strcmp(name, "main") == 0) {
-        fc_buf_append(out, page->main.data, page->main.len);
+        fc_markup(out, nullptr, "<div class=\"wide view %s\">\n",
+                  page->classes ? page->classes : "stack");
+        fc_buf_put(out, fc_buf_span(&page->main));
+        fc_markup(out, nullptr, "</div>");
+    } else if (strcmp(name, "footer") == 0) {
+        fc_frame_footer(out, page);
     } else {
         const char *text = fc_word(page->words, name);
         fc_markup(out, nullptr, "%s", text ? text : name);
@@ -213,7 +180,7 @@ static void expand_placeholder(struct fc_buf *out, const struct fc_html_page *pa
 }
 
 /* Copies the HTML template of all pages to `out`, and expands its "{key}" placeholders. */
-static void put_document(struct fc_buf *out, const struct fc_html_page *page)
+static void put_document(struct fc_buf *out, struct fc_html_page *page)
 {
     struct fc_span rest = fc_page_document();
     for (;;) {
@@ -238,8 +205,7 @@ void fc_page_reply(struct fc_html_page *page, unsigned status)
     char etag[33];
     put_document(&body, page);
     bool failed = page->title.failed || page->summary.failed || page->path.failed ||
-                  page->feed_query.failed || page->link_query.failed || page->head.failed ||
-                  page->main.failed;
+                  page->feed_query.failed || page->head.failed || page->main.failed;
     body.failed = body.failed || failed;
     fc_page_finish(page);
 

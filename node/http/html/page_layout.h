@@ -1,15 +1,12 @@
-/* The frame of a server-rendered page: text and links that work without JavaScript, and the
- * metadata for search engines and link previews. A handler calls fc_page_begin, fills in the page's
- * buffers, and ends with fc_page_reply. */
+/* A page: its content, and the metadata for search engines and link previews. A handler calls
+ * fc_page_begin, fills in the page's buffers, and ends with fc_page_reply. */
 #ifndef FC_NODE_HTTP_HTML_PAGE_LAYOUT_H
 #define FC_NODE_HTTP_HTML_PAGE_LAYOUT_H
 
 #include "node/http/page/markup.h"
 #include "node/http/server/http.h"
 #include "store/util/append.h"
-
-struct fc_search_parameters;
-struct fc_search_reading;
+#include "store/util/arena.h"
 
 struct fc_html_page {
     struct fc_http_call *call;
@@ -27,21 +24,17 @@ struct fc_html_page {
     /* A search as a query string, such as "q=a". If `has_feed` is set, the page links to the Atom
      * and JSON feeds of this search. */
     struct fc_buf feed_query;
-    /* The same for links to other pages of the search. It has what is not applied, and no order. */
-    struct fc_buf link_query;
-    const struct fc_search_reading *reading; /* on the search page, unless the search is invalid */
-    struct fc_span sort;                     /* the order that those links keep; may be empty */
-    bool keeps_words;                        /* the reader has asked not to read a sentence */
-    const struct fc_search_parameters *fields; /* the values of the form that is being written */
-    struct fc_buf head, main;                  /* HTML to insert into <head> and <main> */
-    /* The currency in which a search shows costs, or NULL. Links to offers carry it. */
+    struct fc_buf head, main; /* HTML to insert into <head> and <main> */
+    struct fc_arena texts;    /* what the functions of text.h return */
+    const char *classes;      /* of the element around `main`; NULL means "stack" */
+    const char *section;      /* the path of the menu's item that it belongs to, or NULL */
+    /* The currency in which the page shows costs, or NULL. Links to offers carry it. */
     const char *currency;
-    /* The same if `feed_query` lacks it, or NULL. A feed converts only when it is asked to. */
-    const char *feed_currency;
     bool has_feed;
     /* The page has an element with the id "results", to which the "skip to content" link then
      * leads. */
     bool has_results;
+    bool is_comparison; /* so that it needs no bar that leads to the comparison */
     bool noindex;       /* search engines skip it but follow its links */
     bool restricted;    /* shows a restricted offer, so <head> must reveal nothing */
     bool is_translated; /* the text is our own and exists in all languages */
@@ -57,11 +50,13 @@ void fc_page_begin(struct fc_http_call *call, struct fc_html_page *page);
 /* Sends the response and frees the page. */
 void fc_page_reply(struct fc_html_page *page, unsigned status);
 
-/* Sets the path, heading and lead paragraph of a page whose text is our own. `title` and `lead` are
- * message keys. */
+/* Sets the path, title and summary of a page whose text is our own. `title` and `lead` are message
+ * keys. The second function also appends them as the heading and the first paragraph. */
+void fc_page_describe(struct fc_html_page *page, const char *path, const char *title,
+                      const char *lead);
 void fc_page_put_heading(struct fc_html_page *page, const char *path, const char *title,
                          const char *lead);
-void fc_page_finish(struct fc_html_page *page); /* frees without responding */
+void fc_page_finish(struct fc_html_page *page); /* frees without responding; may be called again */
 
 fc_http_handler fc_page_logo; /* GET /logo */
 

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/http/html/internal.h"
 #include "node/http/html/pages.h"
+#include "node/http/html/verdicts.h"
 #include "node/http/v1/sources.h"
 #include "store/util/append.h"
 #include "store/util/date.h"

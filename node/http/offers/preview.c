@@ -1,10 +1,11 @@
 /* Previews a document that is not published yet. The response has its description, the rows of
- * facts that its page would show, and the certification labels that would stop applying if it were
- * published. */
+ * facts and the markup that its page would show, and the certification labels that would stop
+ * applying if it were published. */
 
 #include "node/control/render/show.h"
 #include "node/control/rows/sources.h"
 #include "node/formats/input/documents.h"
+#include "node/http/html/entry/offer_cards.h"
 #include "node/http/offers/offers.h"
 #include "node/http/server/request_options.h"
 #include "node/http/v1/v1.h"
@@ -29,6 +30,19 @@ static bool add_linked(struct fc_http_call *call, const struct fc_hash *particip
     return fc_show_describe(files, document);
 }
 
+static void put_markup(struct fc_http_call *call, const struct fc_hash *participant,
+                       const struct fc_files *files, struct fc_json *json)
+{
+    struct fc_replica *replica = fc_http_replica_if_readable(call);
+    struct fc_buf markup = {};
+    if (replica)
+        fc_entry_preview(call, replica, participant, files, &markup);
+    if (markup.failed)
+        fc_json_fail(json);
+    fc_json_span(json, "html", fc_buf_span(&markup));
+    fc_buf_finish(&markup);
+}
+
 void fc_offers_post_preview(struct fc_http_call *call)
 {
     /* `files` carries the document's content and supplement to the functions that describe it. */
@@ -51,6 +65,8 @@ void fc_offers_post_preview(struct fc_http_call *call)
     fc_json_object(json, nullptr);
     enum fc_err err = fc_description_with_rows_json(json, readable ? &document : nullptr, nullptr,
                                                     files, fc_request_reader(call, &reader));
+    if (readable)
+        put_markup(call, &participant, &files, json);
     if (readable && document.key) {
         const struct fc_planned_change change = {.kind = FC_OP_PUT,
                                                  .key_hash = fc_key_hash(fc_span_str(document.key)),

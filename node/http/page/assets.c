@@ -1,6 +1,5 @@
 /* Serves the page's files under the version of them all, so that a browser keeps them for good. */
 #include "node/control/i18n/files.h"
-#include "node/http/page/page_tables.h"
 #include "node/http/server/http.h"
 
 #include FC_WEB_VERSION_FILE
@@ -18,8 +17,6 @@ static void get_asset(struct fc_http_call *call)
     const struct fc_page_file *file = fc_page_file_find(name);
     if (file)
         reply_asset(call, file->media_type, file->bytes);
-    else if (fc_span_eq(name, fc_span_str("js/facets.js")))
-        reply_asset(call, "text/javascript; charset=utf-8", fc_page_tables());
     else
         fc_http_fail(call, 404, "MISSING", "No such file. Reload the page.");
 }

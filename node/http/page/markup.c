@@ -1,7 +1,6 @@
 #include "node/http/page/markup.h"
 
 #include <assert.h>
-#include <stdarg.h>
 #include <string.h>
 
 #include "store/util/append.h"
@@ -42,10 +41,9 @@ static const char *put_message(struct fc_buf *out, const struct fc_words *words,
     return at + len + 2;
 }
 
-void fc_markup(struct fc_buf *out, const struct fc_words *words, const char *format, ...)
+void fc_markup_list(struct fc_buf *out, const struct fc_words *words, const char *format,
+                    va_list args)
 {
-    va_list args;
-    va_start(args, format);
     while (*format) {
         size_t literal_len = strcspn(format, "%{");
         fc_buf_append(out, format, literal_len);
@@ -53,7 +51,8 @@ void fc_markup(struct fc_buf *out, const struct fc_words *words, const char *for
         if (*format == '{') {
             format = put_message(out, words, format);
         } else if (strncmp(format, "%s", 2) == 0) {
-            fc_markup_text(out, fc_span_str(va_arg(args, const char *)));
+            const char *text = va_arg(args, const char *);
+            fc_markup_text(out, fc_span_str(text ? text : ""));
             format += 2;
         } else if (*format) {
             assert(strncmp(format, "%.*s", 4) == 0);
@@ -62,6 +61,13 @@ void fc_markup(struct fc_buf *out, const struct fc_words *words, const char *for
             format += 4;
         }
     }
+}
+
+void fc_markup(struct fc_buf *out, const struct fc_words *words, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    fc_markup_list(out, words, format, args);
     va_end(args);
 }
 

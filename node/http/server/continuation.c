@@ -25,6 +25,11 @@ void fc_http_ask(struct fc_http_call *call, enum fc_verb verb, struct fc_span ar
     call->outcome = FC_HTTP_QUESTION;
 }
 
+const char *fc_http_sync(const struct fc_http_call *call)
+{
+    return __atomic_load_n(&call->server->sync, __ATOMIC_ACQUIRE);
+}
+
 bool fc_http_trusts_clock(const struct fc_http_call *call)
 {
     struct fc_snapshots *snapshots = call->server->setup.snapshots;
@@ -36,22 +41,28 @@ bool fc_http_trusts_clock(const struct fc_http_call *call)
     return gate.is_running && verdict.is_allowed && verdict.time_ms == call->now_ms;
 }
 
+enum fc_err fc_http_recent_snapshot(struct fc_http_call *call, struct fc_service *node,
+                                    struct fc_snapshot *snapshot)
+{
+    struct fc_snapshots *snapshots = call->server->setup.snapshots;
+    if (!snapshots)
+        return FC_E_AGAIN;
+    const enum fc_err err = fc_snapshots_copy_latest(snapshots, fc_clock_mono_us(),
+                                                     SNAPSHOT_AGE_MAX_US, node, snapshot);
+    node->replica = call->replica;
+    return err;
+}
+
 /* Returns FC_E_AGAIN if there is no recent snapshot, and FC_OK if the call is answered. */
 static enum fc_err answer_from_snapshot(struct fc_http_call *call)
 {
-    struct fc_snapshots *snapshots = call->server->setup.snapshots;
     struct fc_snapshot snapshot = {};
     struct fc_service service;
     if (!fc_http_replica(call))
         return FC_OK;
-    enum fc_err err = FC_E_AGAIN;
-    if (snapshots)
-        err = fc_snapshots_copy_latest(snapshots, fc_clock_mono_us(), SNAPSHOT_AGE_MAX_US, &service,
-                                       &snapshot);
-    if (err == FC_OK) {
-        service.replica = call->replica;
+    const enum fc_err err = fc_http_recent_snapshot(call, &service, &snapshot);
+    if (err == FC_OK)
         call->with_node(call, &service);
-    }
     fc_snapshot_finish(&snapshot);
     return err;
 }

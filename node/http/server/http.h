@@ -173,6 +173,8 @@ uint64_t fc_http_now_ms(const struct fc_http_call *call);
 const struct fc_home *fc_http_home(const struct fc_http_call *call);
 /* The conditions that the running node has posted (node/state/conditions/board.h); or NULL. */
 struct fc_board *fc_http_board(const struct fc_http_call *call);
+/* What the header Fedcat-Sync says, such as "in sync"; NULL if the node has not said yet. */
+const char *fc_http_sync(const struct fc_http_call *call);
 /* Whether the request's time may be put into something that lasts (FC_GATE_TIMESTAMP). */
 bool fc_http_trusts_clock(const struct fc_http_call *call);
 /* NAME in keys/feed-NAME.key of the node's operator; or NULL. */
@@ -202,6 +204,11 @@ void fc_http_ask(struct fc_http_call *call, enum fc_verb verb, struct fc_span ar
  * at. A daemon that has left none for long is asked for one first, so that a halt shows. */
 typedef void fc_http_node_handler(struct fc_http_call *call, const struct fc_service *node);
 void fc_http_look(struct fc_http_call *call, fc_http_node_handler *then);
+/* The same at once, for a handler that has the replica and can do without. FC_E_AGAIN: there is no
+ * recent snapshot. Finish `snapshot` in any case. */
+struct fc_snapshot;
+enum fc_err fc_http_recent_snapshot(struct fc_http_call *call, struct fc_service *node,
+                                    struct fc_snapshot *snapshot);
 /* Runs `then` when something arrived after `index` in the arrival log's epoch, when `wait_ms` have
  * passed, or when the server stops, whichever is first. A wait of a second or more takes a place
  * (node/http/limits/waiters.h), and is answered 503 if there is none. If the client has left, the

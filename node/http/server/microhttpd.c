@@ -260,7 +260,7 @@ static enum MHD_Result queue(struct fc_http_call *call, struct MHD_Response *res
     }
     for (size_t i = 0; i < call->header_count; i++)
         MHD_add_response_header(response, call->headers[i].name, call->headers[i].value);
-    const char *sync = __atomic_load_n(&call->server->sync, __ATOMIC_ACQUIRE);
+    const char *sync = fc_http_sync(call);
     if (sync)
         MHD_add_response_header(response, "Fedcat-Sync", sync);
     if (call->closes || fc_http_is_stopping(call->server) ||

@@ -125,3 +125,11 @@ void fc_overview_json(struct fc_json *json, const struct fc_overview *overview)
     }
     fc_json_end(json);
 }
+
+const char *fc_overview_title_of(const struct fc_words *words, struct fc_span text)
+{
+    for (size_t i = 0; i < FC_OVERVIEW_SECTIONS_MAX; i++)
+        if (fc_span_eq(text, fc_span_str(sections[i].query)))
+            return fc_word(words, sections[i].title);
+    return nullptr;
+}

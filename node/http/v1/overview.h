@@ -27,6 +27,9 @@ struct fc_overview {
 enum fc_err fc_overview_read(const struct fc_readable *readable, const struct fc_words *words,
                              uint64_t now_ms, struct fc_overview *out);
 
+/* Returns the title of the section whose query `text` is, or NULL. */
+const char *fc_overview_title_of(const struct fc_words *words, struct fc_span text);
+
 /* Writes the member `sections`. */
 void fc_overview_json(struct fc_json *json, const struct fc_overview *overview);
 

@@ -2,7 +2,6 @@
 import { Problem } from "../js/api.js";
 import { root } from "../js/dom.js";
 import { current } from "../js/i18n.js";
-import { showUser } from "../js/signed_in.js";
 
 /**
  * `oidc` says that users sign in through an identity provider. `pages` says which account pages this node has
@@ -45,7 +44,7 @@ export const sessionEvents = new EventTarget();
 /** @param {Session} next */
 function setSession(next) {
   session = next;
-  showUser(next);
+  document.querySelector("#top .user")?.replaceChildren((next.signed_in && next.name) || "");
   sessionEvents.dispatchEvent(new Event("change"));
   return next;
 }

@@ -1,8 +1,7 @@
 /* A small SVG map of the area that an offer covers. It shows its bounding boxes and sites or, if there are none,
- * its countries. s() creates an SVG element, as h() creates an HTML element. */
-import { h, s } from "./dom.js";
-import { base, t } from "./i18n.js";
-/** @import { Content, Description } from "../types.js" */
+ * its countries. s() creates an SVG element. */
+import { s } from "./dom.js";
+import { base } from "./i18n.js";
 
 /** @typedef {number[]} Box left, top, right and bottom, in the units of map/world.json */
 /**
@@ -128,39 +127,15 @@ function draw(land, areas, countries) {
 }
 
 /**
- * Returns the map, or undefined if there is nothing to draw. The outlines load after the page is shown. If they
- * fail to load, the map removes itself.
- * @param {Description} description
- * @param {string} words the same area as text
- * @returns {Content}
+ * Draws into the figure that the node has sent. If there turns out to be nothing to draw, the figure goes.
+ * @param {HTMLElement} figure
  */
-export function areaMap({ bbox, areas: stated = bbox ? [bbox] : [], places = [], sites = [] }, words) {
-  const points = sites.flatMap(({ longitude: x, latitude: y }) => (x === undefined || y === undefined ? [] : [[x, y, x, y]]));
-  const areas = [...stated, ...points];
-  const codes = areas.length > 0 ? [] : places.map((it) => it.labels?.[0].text ?? "");
-  /* Draw countries only if every place is a country code. In a list such as "DE, Berlin", the country only says
-   * where the region is. */
-  if (areas.length === 0 && (codes.length === 0 || !codes.every((it) => /^[A-Z]{2}$/.test(it)))) return undefined;
-  const picture = s("svg", {
-    class: "map",
-    viewBox: `0 0 ${WIDTH} ${HEIGHT}`,
-    role: "img",
-    "aria-label": `${t("map.area")}: ${words}`,
-  });
-  const figure = h("figure", { class: "area-map", "aria-busy": "true" }, picture);
+export async function mount(figure) {
+  const { areas: boxes = "[]", countries: codes = "" } = figure.dataset;
   world ??= fetch(new URL("map/world.json", base)).then((answer) => answer.json());
-
-  world.then(
-    (land) => {
-      const countries = codes.flatMap((it) => (it === "EU" ? EU : it)).filter((it) => it in land);
-      if (areas.length + countries.length === 0) figure.remove();
-      else picture.append(...draw(land, areas, countries));
-      figure.removeAttribute("aria-busy");
-    },
-    () => {
-      world = undefined;
-      figure.remove();
-    },
-  );
-  return figure;
+  const land = await world;
+  const areas = JSON.parse(boxes);
+  const countries = codes.split(" ").flatMap((it) => (it === "EU" ? EU : it)).filter((it) => it in land);
+  if (areas.length + countries.length === 0) figure.remove();
+  else figure.querySelector("svg")?.append(...draw(land, areas, countries));
 }

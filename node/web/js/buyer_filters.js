@@ -1,15 +1,10 @@
 /* Tells a provider which of the buyers' filters an offer passes, and what counted against it. */
 import { h } from "./dom.js";
-import { t } from "./i18n.js";
 
 /** @typedef {{ fact: string, path: string, text: string }} Unread */
 
 /** @type {(filters: string[] | undefined) => unknown} */
 export const filterList = (filters) => filters?.map((it) => [h("code", {}, it), " "]);
-
-/** @type {(filters: string[] | undefined) => unknown} */
-export const passedFilters = (filters) =>
-  filters && h("p", { class: "small" }, `${t("field.passes")}: `, filterList(filters));
 
 /** @type {(list: Unread[] | undefined) => unknown} */
 export const unreadList = (list) => list?.map((it) => [h("q", {}, it.text || it.path), " "]);

@@ -64,10 +64,9 @@ export class Changes {
   /**
    * `onLive` is called for each change that arrives while the list is shown and not paused. A list with `most` keeps
    * only so many lines, and no routine ones.
-   * @param {{ signal: AbortSignal, most?: number, onLive?: (change: Change) => void }} options
+   * @param {{ most?: number, onLive?: (change: Change) => void }} [options]
    */
-  constructor({ signal, most, onLive }) {
-    this.signal = signal;
+  constructor({ most, onLive } = {}) {
     this.most = most;
     this.onLive = onLive;
     this.room = most ?? KEPT;
@@ -89,7 +88,6 @@ export class Changes {
     this.state = h("p", { class: "row small muted", role: "status" });
     this.nothing = h("div");
     this.pause = h("button", { class: "button", type: "button", "aria-pressed": "false", on: { click: () => this.setPaused(!this.paused) } });
-    signal.addEventListener("abort", () => this.stop());
   }
 
   /**
@@ -119,7 +117,7 @@ export class Changes {
    */
   async describe(line, change) {
     const names = await namesIfKnown(), { participant = "", feed } = change, at = feed?.signed;
-    const { title, body, tone } = await changeWords({ participant, feed }, names.get(participant)?.name ?? participant.slice(0, 12), this.signal);
+    const { title, body, tone } = await changeWords({ participant, feed }, names.get(participant)?.name ?? participant.slice(0, 12));
     line.classList.toggle("ended", tone === "ended");
     replace(line, h("p", { class: "what" }, title), body?.firstChild && body, h("div", { class: "row small muted" }, line.querySelector(".check") ?? h("span", { class: "check" }),
       change.delivery && h("span", { class: "route" }, route(change.delivery)), at && h("time", { class: "end", datetime: at }, time(at))));
@@ -194,7 +192,7 @@ export class Changes {
     /** @type {{ changes: Change[], cursor: string, more: boolean }} */
     let page = { changes: [], cursor: cursorBefore(last, 1), more: true };
     while (page.more) {
-      page = await get("/v1/changes", { query: [["after", page.cursor], ["ops", "0"]], signal: this.signal });
+      page = await get("/v1/changes", { query: [["after", page.cursor], ["ops", "0"]] });
       for (const { record, decision } of page.changes) {
         const line = lines.find((it) => it.dataset.decision === record);
         if (!line || !decision) continue;
@@ -248,7 +246,6 @@ export class Changes {
   }
 
   follow() {
-    if (this.signal.aborted) return;
     const stream = this.stream = new EventSource(`${root}/v1/changes?signed=1&after=${encodeURIComponent(this.cursor)}&ops=${SHOWN}`);
     stream.addEventListener("open", () => this.tell(this.paused ? "paused" : "live", this.paused ? "warn" : "good"));
     stream.addEventListener("change", (event) => this.take(event));
@@ -279,7 +276,7 @@ export class Changes {
     const changes = [];
     for (let after = `${this.cursor.split(".")[0]}.${from}`; ;) {
       /** @type {{ changes: Change[], cursor: string, more: boolean }} */
-      const page = await get("/v1/changes", { query: [["signed", "1"], ["after", after], ["limit", String(to - from)], FIRST_OPS], signal: this.signal });
+      const page = await get("/v1/changes", { query: [["signed", "1"], ["after", after], ["limit", String(to - from)], FIRST_OPS] });
       changes.push(...page.changes.filter((it) => indexOf(it.cursor) <= to).map(withAllOps));
       if (!page.more || indexOf(page.cursor) >= to) return changes;
       after = page.cursor;
@@ -287,7 +284,7 @@ export class Changes {
   }
 
   /* Appends the changes before the oldest one shown. It reads further back if they are all routine. */
-  async showEarlier(checking = new Checking(this.federation, this.signal)) {
+  async showEarlier(checking = new Checking(this.federation)) {
     if (this.loading) return;
     this.loading = true;
     try {
@@ -312,9 +309,9 @@ export class Changes {
 
   /* The last arrivals before now are shown first. */
   async begin() {
-    const { cursor } = await get("/v1/changes", { query: [["after", "now"], ["limit", "1"]], signal: this.signal });
-    this.federation ||= kept.get("federation") ?? (await get("/v1/status", { signal: this.signal })).federation;
-    this.checking ??= new Checking(this.federation, this.signal);
+    const { cursor } = await get("/v1/changes", { query: [["after", "now"], ["limit", "1"]] });
+    this.federation ||= kept.get("federation") ?? (await get("/v1/status")).federation;
+    this.checking ??= new Checking(this.federation);
     if (!this.cursor) {
       this.cursor = cursor;
       this.oldest = indexOf(cursor);
@@ -332,12 +329,5 @@ export class Changes {
     await this.begin();
     replace(this.nothing, empty("dot", t("changes.none"), h("p", {}, t("changes.none_text"))));
     this.nothing.hidden = this.list.children.length > 0;
-  }
-
-  stop() {
-    clearTimeout(this.timer);
-    clearTimeout(this.announcing);
-    clearTimeout(this.refreshing);
-    this.stream?.close();
   }
 }

@@ -1,6 +1,5 @@
 /* What a change says, in words. */
 import { entryLink } from "./api.js";
-import { cardCost } from "./card_facts.js";
 import { fetchOps, opCounts, opTotal, SHOWN } from "./change_ops.js";
 import { findTitles } from "./change_titles.js";
 import { h } from "./dom.js";
@@ -12,6 +11,9 @@ import { fault, restrictedLabel, stateBadges } from "./states.js";
 const MORE = 20;
 
 const keyHash = (key) => toHex(hash("fedcat.key.1", new TextEncoder().encode(key)));
+
+const cardCost = ({ rows = [] }) => rows.filter(({ name }) => name === "price" || name === "monthly")
+  .flatMap((row) => row.card ?? []).map((text) => h("p", { class: "cost" }, text));
 
 /* "3 put, 1 deleted". */
 function changeSummary(head) {
@@ -40,7 +42,7 @@ function line(op, context) {
 
 /* Fills a list with the operations after the first few, which the head may lack. */
 async function showRest(place, head, context) {
-  const ops = head.ops.length < opTotal(head) ? await fetchOps(context.participant, head.version) : head.ops;
+  const ops = !head.ops || head.ops.length < opTotal(head) ? await fetchOps(context.participant, head.version) : head.ops;
   if (!ops) {
     place.replaceChildren(h("li", { class: "muted" }, t("change.not_held")));
     return;
@@ -51,8 +53,14 @@ async function showRest(place, head, context) {
   show(await findTitles(context.participant, rest.slice(0, MORE)));
 }
 
+/* The same on a participant's page, where the node has drawn the first few. */
+export function mount(place) {
+  const { participant, version } = place.dataset;
+  return showRest(place, { version }, { participant });
+}
+
 /* A head's first few operations, and the others on request. `hits` has the titles of the first few. */
-export function changeOps(head, participant, version, hits = new Map()) {
+function changeOps(head, participant, version, hits = new Map()) {
   const first = head.ops.slice(0, SHOWN), restCount = opTotal(head) - first.length;
   const place = h("ul", { class: "ops" });
   const load = () => showRest(place, head, { participant, version })
@@ -71,10 +79,10 @@ function withdrawal(op, { version, hits }) {
 }
 
 /* A head of a feed: a sentence for one publication, and otherwise the participant's name and a list. */
-export async function changeWords({ participant, feed }, name, signal) {
+export async function changeWords({ participant, feed }, name) {
   const who = h("a", { href: `/participants/${participant}` }, h("bdi", {}, name)), ops = feed?.ops;
   if (!ops) return { title: [who], body: h("p", { class: "small muted" }, t("change.not_held")) };
-  const context = { participant, version: feed.version, hits: await findTitles(participant, ops.slice(0, SHOWN), signal) }, [op] = ops;
+  const context = { participant, version: feed.version, hits: await findTitles(participant, ops.slice(0, SHOWN)) }, [op] = ops;
   if (ops.length !== 1 || op.op !== "put") return { title: [who], body: changeOps(feed, participant, feed.version, context.hits) };
   const withdrawn = withdrawal(op, context);
   if (withdrawn) return { title: rich("change.withdrew", { who, name: entry(op, context, withdrawn.name), scheme: h("bdi", {}, withdrawn.scheme) }), tone: "ended" };

@@ -26,14 +26,13 @@ function queriesFor(keys) {
 /**
  * @param {string} participant
  * @param {{ op: string, key: string, restricted?: boolean }[]} ops
- * @param {AbortSignal} [signal]
  * @returns {Promise<Map<string, Hit>>} by key; without those that cannot be found
  */
-export async function findTitles(participant, ops, signal) {
+export async function findTitles(participant, ops) {
   const keys = ops.filter((it) => it.op !== "delete" && !it.restricted).map((it) => it.key);
   /** @type {(q: string) => Promise<Hit[]>} */
   const search = (q) =>
-    get("/v1/search", { signal, query: [["q", q], ["participant", participant], ["supporting", "true"], ["limit", "100"], WITH_ROWS] }).then(
+    get("/v1/search", { query: [["q", q], ["participant", participant], ["supporting", "true"], ["limit", "100"], WITH_ROWS] }).then(
       (page) => page.hits,
       () => [],
     );

@@ -65,13 +65,9 @@ const matchesSigned = ({ participant, feed }, result) =>
   summariseOps(feed.ops ?? undefined) === summariseOps(result.ops);
 
 export class Checking {
-  /**
-   * @param {FederationId} federation
-   * @param {AbortSignal} signal
-   */
-  constructor(federation, signal) {
+  /** @param {FederationId} federation */
+  constructor(federation) {
     this.follower = new Follower(federation, { verify: cachingVerifier() });
-    this.signal = signal;
     /**
      * The most recently queued check. The next one waits for it, which keeps the checks in order.
      * @type {Promise<unknown>}
@@ -88,7 +84,6 @@ export class Checking {
     const result = this.follower.take(change);
     if (result.verdict !== "unproven") return result;
     const proof = await getBytes(`/v1/participants/${result.participant}/proof`, {
-      signal: this.signal,
       query: [["key", "x"]],
     }).catch(() => undefined);
     return proof ? this.follower.take(change, proof.bytes) : result;

@@ -1,5 +1,6 @@
 /* The published document, as it is and readable. */
-import { escaped, h } from "./dom.js";
+import { getBytes } from "./api.js";
+import { escaped, h, replace } from "./dom.js";
 import { t } from "./i18n.js";
 
 const LINES_SHOWN = 4000;
@@ -64,4 +65,10 @@ export function documentView({ value, text, note }) {
     parts.push(block(value === undefined || shown.length > 200000 ? shown : coloured(shown)), cut && h("p", { class: "small muted" }, t("document.cut")));
   }
   return h("div", { class: "stack" }, parts);
+}
+
+/* On an entry's page. */
+export async function mount(place) {
+  const { bytes, type } = await getBytes(place.dataset.path);
+  replace(place, documentView(read(bytes, type)));
 }

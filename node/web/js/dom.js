@@ -13,13 +13,17 @@ export const root = new URL("../../..", import.meta.url).pathname.replace(/\/$/,
 export const rooted = (address) => /^\/(?!\/)/.test(address) ? root + address : address;
 export const unrooted = (path) => root && `${path}/`.startsWith(`${root}/`) ? path.slice(root.length) || "/" : path;
 
-/* To another address without a load. What the server said of the one before in the page's head, for
- * sharing and search engines, no longer holds. */
+/* To another address without a load. */
 export function move(address, { instead = false } = {}) {
-  history[instead ? "replaceState" : "pushState"]({}, "", rooted(address));
-  leave();
+  history[instead ? "replaceState" : "pushState"]({}, "", withLanguage(rooted(address)));
 }
-export const leave = () => { for (const it of document.head.querySelectorAll("[data-here]")) it.remove(); };
+
+/* The node learns the reader's choice of language only from the address. */
+export function withLanguage(address) {
+  const url = new URL(address, location.href), chosen = new URLSearchParams(location.search).get("lang");
+  if (chosen && !url.searchParams.has("lang")) url.searchParams.set("lang", chosen);
+  return url;
+}
 
 const SVG = "http://www.w3.org/2000/svg";
 
@@ -36,26 +40,12 @@ function fill(element, attributes, children) {
 export const h = (tag, attributes, ...children) => fill(document.createElement(tag), attributes, children);
 export const s = (tag, attributes, ...children) => fill(document.createElementNS(SVG, tag), attributes, children);
 
-const shapes = {
-  search: ["M11 4a7 7 0 1 1 0 14 7 7 0 0 1 0-14z", "m20 20-4-4"],
-  check: ["m5 12.5 4.5 4.5L19 7.5"],
-  cross: ["m6 6 12 12", "M18 6 6 18"],
-  warn: ["M12 4 2.8 19.5h18.4z", "M12 10v4", "M12 17v.01"],
-  info: ["M12 3a9 9 0 1 1 0 18 9 9 0 0 1 0-18z", "M12 11v5", "M12 8v.01"],
-  shield: ["M12 3 4.5 6v6c0 4.4 3.1 7.6 7.5 9 4.4-1.4 7.5-4.6 7.5-9V6z", "m8.8 12 2.3 2.3 4.2-4.4"],
-  lock: ["M5 11h14v9H5z", "M8 11V8a4 4 0 0 1 8 0v3"],
-  down: ["M12 4v11", "m7 10.5 5 5 5-5", "M5 20h14"],
-  copy: ["M9 9h10v11H9z", "M15 9V4H5v11h4"],
-  pause: ["M8 5v14", "M16 5v14"],
-  play: ["M7 5v14l12-7z"],
-  theme: ["M12 3a9 9 0 1 0 0 18z", "M12 3a9 9 0 0 1 0 18"],
-  dot: ["M12 9a3 3 0 1 1 0 6 3 3 0 0 1 0-6z"],
-  away: ["M4 12h16", "m14 6 6 6-6 6"],
-  back: ["M20 12H4", "m10 6-6 6 6 6"],
-  unplug: ["M4 20 8 16", "m7 11 6 6 2-2a4 4 0 0 0-6-6z", "m14 7 3-3", "m17 10 3-3"],
-};
-export const icon = (name) => s("svg", { class: "icon", viewBox: "0 0 24 24", "aria-hidden": "true", focusable: "false" },
-  shapes[name].map((d) => s("path", { d })));
+/* The symbols are in index.html. */
+export const icon = (name) => s("svg", { class: "icon", "aria-hidden": "true" }, s("use", { href: `#icon-${name}` }));
+
+/* Only for markup that the node has written, in which it has escaped every text. */
+const served = globalThis.trustedTypes?.createPolicy("served", { createHTML: (markup) => markup });
+export const parse = (markup) => new DOMParser().parseFromString(served?.createHTML(markup) ?? markup, "text/html");
 
 export function replace(parent, ...children) {
   parent.replaceChildren(...children.flat(Infinity).filter((it) => it !== undefined && it !== null && it !== false).map(shown));
@@ -68,7 +58,7 @@ export function say(text) {
   setTimeout(() => { place.textContent = text; }, 50);
 }
 
-/* Arrow keys, Home and End go from one to the next of what `selector` finds in `list`. */
+/* Arrow keys, Home and End go from one to the next of what `selector` finds in `list`, and up to `before()`. */
 export function arrows(list, selector, before) {
   list.addEventListener("keydown", (event) => {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
@@ -77,7 +67,7 @@ export function arrows(list, selector, before) {
     const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: all.length - 1 }[event.key];
     if (to === undefined) return;
     event.preventDefault();
-    (to < 0 ? before : all[Math.min(to, all.length - 1)])?.focus();
+    (to < 0 ? before() : all[Math.min(to, all.length - 1)])?.focus();
   });
 }
 

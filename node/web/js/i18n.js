@@ -1,10 +1,5 @@
 /* Words, numbers and dates in the reader's language. */
-import { kept } from "./dom.js";
 
-export const languages = {
-  bg: "Български", cs: "Čeština", da: "Dansk", de: "Deutsch", el: "Ελληνικά", en: "English", es: "Español", et: "Eesti", fi: "Suomi", fr: "Français", ga: "Gaeilge", hr: "Hrvatski",
-  hu: "Magyar", it: "Italiano", lt: "Lietuvių", lv: "Latviešu", mt: "Malti", nl: "Nederlands", pl: "Polski", pt: "Português", ro: "Română", sk: "Slovenčina", sl: "Slovenščina", sv: "Svenska",
-};
 export const base = new URL("..", import.meta.url); /* of this version's files */
 
 /* `names`: how the language calls things, where the browser does not know it; numbers are then written as
@@ -16,9 +11,9 @@ let wanted = [];
 
 function preferred() {
   const asked = new URLSearchParams(location.search).get("lang");
-  const tags = [asked, kept.get("language"), ...(navigator.languages ?? [])].filter((it) => /^[a-z]{2,3}(-[a-z\d]{1,8})*$/i.test(it ?? ""));
+  const tags = [asked, ...(navigator.languages ?? [])].filter((it) => /^[a-z]{2,3}(-[a-z\d]{1,8})*$/i.test(it ?? ""));
   wanted = [...new Set(tags)].slice(0, 20);
-  return wanted.map(primary).find((it) => it in languages) ?? "en";
+  return document.documentElement.lang;
 }
 
 /** @type {(tag: string) => string} */
@@ -42,7 +37,6 @@ export async function start() {
   locale = spoken ? regional() : "en-GB";
   [messages, fallback, names] = await Promise.all([load(`i18n/${language}`), language === "en" ? {} : load("i18n/en"), spoken ? undefined : load(`names/${language}`)]);
   plural = new Intl.PluralRules(language);
-  document.documentElement.lang = language;
 }
 
 /** @type {Map<string, Promise<void>>} */
@@ -64,12 +58,6 @@ export function addMessages(folder) {
 export const current = () => language;
 export const readerLanguages = () => wanted;
 export const acceptLanguage = () => wanted.map((it, i) => i > 0 ? `${it};q=${(1 - i / 20).toFixed(2)}` : it).join(",") || language;
-export function choose(name) {
-  kept.set("language", name);
-  const url = new URL(location.href);
-  url.searchParams.delete("lang");
-  location.replace(url);
-}
 
 export const known = (key) => key in messages || key in fallback;
 

@@ -46,9 +46,6 @@ async function ground() {
   return land;
 }
 
-/* What has a map's size until there is one. */
-export const blank = () => h("figure", { class: "map card", "aria-busy": "true" }, s("svg", { class: "map", viewBox: `0 0 ${WIDTH} ${HEIGHT}`, "aria-hidden": "true" }));
-
 /* Where a node stands: its region, if that is a country (or a part of one), else its operator's. */
 function countryOf(node) {
   const region = /^([A-Za-z]{2})(?:$|[-_ ])/.exec(node.region ?? "")?.[1]?.toUpperCase();
@@ -78,7 +75,7 @@ function namesOf(code, [first, ...others]) {
 
 /* Groups the nodes by country, and seats this node, its neighbours and the hubs in the middle of their groups. */
 function arrange(nodes, width) {
-  const rank = (it) => it.self ? 0 : it.linked ? 1 : it.endpoints.length > 0 ? 2 : 3, groups = new Map();
+  const rank = (it) => it.self ? 0 : it.linked ? 1 : it.hub ? 2 : 3, groups = new Map();
   for (const node of [...nodes].sort((a, b) => rank(a) - rank(b))) groups.set(countryOf(node), [...groups.get(countryOf(node)) ?? [], node]);
   const frame = frameFor([...groups.keys()], width), size = Math.min(6, Math.max(3.5, 5 * frame.zoom)), seats = [];
   const clusters = [...groups].map(([code, members]) => {
@@ -89,7 +86,7 @@ function arrange(nodes, width) {
     if (rank(members[0]) < 2) radius = Math.max(radius, RING_RADIUS); /* the name stays clear of a pulse */
     return { ...centre, names: namesOf(code, members), radius };
   });
-  const self = seats.find((it) => it.node.self), linked = self ? seats.filter((it) => it.node.linked && it.node.endpoints.length > 0) : [];
+  const self = seats.find((it) => it.node.self), linked = self ? seats.filter((it) => it.node.linked && it.node.hub) : [];
   const alongLinks = linked.slice(0, 12).flatMap((it) => [0.2, 0.35, 0.5, 0.65, 0.8].map((share) => pointOnCurve(self, it, share)));
   const ruler = document.createElement("canvas").getContext("2d");
   ruler.font = `${FONT_SIZE}px ${getComputedStyle(document.body).fontFamily}`;
@@ -97,7 +94,7 @@ function arrange(nodes, width) {
 }
 
 function mark({ node, x, y, r = 6 }) {
-  const element = s("g", { class: `node ${node.tone} ${r < 3.5 ? "tiny" : ""}`, transform: `translate(${round(x)} ${round(y)}) scale(${round(r / 0.6) / 10})` }, s("title", {}, node.title));
+  const element = s("g", { class: `node ${node.tone} ${r < 3.5 ? "tiny" : ""}`, transform: `translate(${round(x)} ${round(y)}) scale(${round(r / 0.6) / 10})` }, s("title", {}, `${node.name}: ${node.words}`));
   if (node.self) element.append(s("circle", { r: 11, class: "halo" }));
   element.append(node.tone === "warn" ? s("path", { d: "M0-8 8 6H-8z" }) : node.tone === "bad" ? s("path", { d: "M-6-6H6V6H-6z" }) : s("circle", { r: node.self ? 7 : 6 }));
   return element;
@@ -130,10 +127,10 @@ function legend() {
   return h("figcaption", { class: "row small muted" }, ["self", "good", "warn", "bad", "quiet"].map((tone) => h("span", { class: "row key" }, sign(tone), t(`map.${tone}`))), h("p", {}, t("map.links")));
 }
 
-/* nodes: [{ key, name, title, tone, self, linked, region, country, endpoints }]. The figure has a method pulse(key). */
+/* nodes: [{ key, name, words, tone, self, linked, region, country, hub }]. The figure has a method pulse(key). */
 export async function map(nodes, label, width) {
   const { frame, seats, labels } = arrange(nodes, width), self = seats.find((it) => it.node.self), pulses = s("g", {});
-  const links = self ? seats.filter((it) => it.node.linked).map((it) => s("path", { class: `link ${it.node.tone} ${it.node.endpoints.length > 0 || !self.node.endpoints.length ? "" : "served"}`, d: curve(self, it) })) : [];
+  const links = self ? seats.filter((it) => it.node.linked).map((it) => s("path", { class: `link ${it.node.tone} ${it.node.hub || !self.node.hub ? "" : "served"}`, d: curve(self, it) })) : [];
   const picture = s("svg", { class: "map", viewBox: `0 0 ${round(width)} ${round(frame.height)}`, role: "img", "aria-label": label },
     s("defs", {}, s("radialGradient", { id: "fade", gradientUnits: "userSpaceOnUse", cx: WIDTH * 0.47, cy: HEIGHT / 2, r: WIDTH * 0.6 },
       s("stop", { offset: ".74", "stop-color": "#fff" }), s("stop", { offset: "1", "stop-color": "#000" })),

@@ -35,12 +35,12 @@ function objections(shown, member) {
 /**
  * Asks the node about the signer. It does not tell the node which entry the proof is about.
  * @param {Shown} shown
- * @param {{ isOurs: boolean, signal: AbortSignal }} options `isOurs`: the proof is of the node's federation
+ * @param {{ isOurs: boolean }} options `isOurs`: the proof is of the node's federation
  * @returns {Promise<Standing>}
  */
-export async function standingOf(shown, { isOurs, signal }) {
+export async function standingOf(shown, { isOurs }) {
   const path = `/v1/participants/${toHex(shown.participant)}`;
-  const member = isOurs && (await get(path, { signal }).catch(() => undefined));
+  const member = isOurs && (await get(path).catch(() => undefined));
   if (!member) return { notices: [sentence("warn", "check.not_known", shown.name)], isAgainst: isOurs };
   const notices = objections(shown, member);
   if (notices.length > 0) return { notices, isAgainst: true };

@@ -37,10 +37,9 @@ function missingReceiptsNotice(headers) {
 /**
  * Returns a form that fetches the proof at `proofPath` with receipts. The user may name the nodes to ask.
  * @param {string} proofPath
- * @param {AbortSignal} signal
  * @param {(proof: Uint8Array) => Promise<void>} onProof saves and checks the proof
  */
-export function receiptsForm(proofPath, signal, onProof) {
+export function receiptsForm(proofPath, onProof) {
   const outcome = h("div", { role: "status" });
   const input = /** @type {HTMLInputElement} */ (
     h("input", {
@@ -62,11 +61,11 @@ export function receiptsForm(proofPath, signal, onProof) {
     replace(outcome);
     try {
       const query = [["receipts", "true"], ...addressesIn(input.value).map((it) => ["ask", it])];
-      const { bytes, headers } = await getBytes(proofPath, { signal, query });
+      const { bytes, headers } = await getBytes(proofPath, { query });
       replace(outcome, missingReceiptsNotice(headers));
       await onProof(bytes);
     } catch (problem) {
-      if (!signal.aborted) replace(outcome, failureNotice(problem));
+      replace(outcome, failureNotice(problem));
     }
     button.disabled = false;
   };

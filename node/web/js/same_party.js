@@ -1,4 +1,4 @@
-/* What to call the provider that a document names, and whether it is the participant that published it. */
+/* Whether the provider that a document names is the participant that published it. */
 
 /**
  * Normalises a name for comparison: only its letters and digits remain, in lower case.
@@ -33,20 +33,3 @@ const urlKey = (text) =>
 export const isProvider = (participant, { id, name }) =>
   (urlKey(id) !== "" && urlKey(id) === urlKey(participant.url)) ||
   (nameKey(name) !== "" && nameKey(name) === nameKey(participant.name));
-
-/**
- * A provider's name, unless it is only an IRI, a DID or a host name. The server's fc_title_provider does the same.
- * @type {(provider?: string | null) => string | undefined}
- */
-export const clearName = (provider) =>
-  !provider || /^(?:[a-z]\S*:\S*|[a-z\d.-]*\.[a-z\d-]{2,})$/.test(provider) ? undefined : provider;
-
-/**
- * Returns the name to show as a hit's provider. If the provider has no readable name, the publishing participant's
- * name is used. Returns undefined if the hit has no provider at all.
- * @type {(hit: { provider?: string | null, participant_name?: string | null }) => string | undefined}
- */
-export function offeredBy({ provider, participant_name: member }) {
-  if (!provider) return undefined;
-  return clearName(provider) ?? member ?? undefined;
-}

@@ -40,25 +40,19 @@ export function restrictedLabel(key) {
  * Whether it is a restricted offer that the node has decrypted for this reader.
  * @param {Marked} [it]
  */
-export const isDecrypted = (it) => Boolean(it?.restricted && !it.restricted_kind);
+const isDecrypted = (it) => Boolean(it?.restricted && !it.restricted_kind);
 /** @param {Marked} [it] */
 export const restrictedBadge = (it) => isDecrypted(it) ? h("span", { class: "badge restricted" }, icon("lock"), t("state.restricted")) : undefined;
 
-/**
- * The badges of an entry or a hit as text.
- * @param {Marked & { warnings?: string[] }} it
- */
-export const statesText = (it) => [...it.warnings?.length ? it.warnings : ["active"], ...isDecrypted(it) ? ["restricted"] : []].map((name) => t(`state.${name}`)).join(", ");
-
-/* What an entry without a name is called: an address says nothing to people. */
-export const calledBy = (kind, provider, key) => kind && provider ? `${kindName(kind)} · ${provider}` : restrictedLabel(key) ?? key;
+/* What an entry without a name is called. */
+export const calledBy = (key) => restrictedLabel(key) ?? key;
 
 const marks = { good: "check", warn: "warn", bad: "cross", info: "info" };
 export const notice = (tone, ...body) => h("div", { class: `notice ${tone}` }, icon(marks[tone] ?? "info"), h("div", { class: "body" }, body));
 
 /* Of a certificate that ends within a month, as its operator's node warns of it, or has ended. */
 const SOON_MS = 30 * 24 * 3600 * 1000;
-export const endNotice = (name, until) => Date.parse(until) < Date.now() + SOON_MS && notice("warn", h("p", {},
+const endNotice = (name, until) => Date.parse(until) < Date.now() + SOON_MS && notice("warn", h("p", {},
   Date.parse(until) > Date.now() ? t("flag.ending", { name, date: date(until) }) : t("flag.expired", { name })));
 
 /* What governors did to a participant: a freeze keeps what was there, a removal does not. */

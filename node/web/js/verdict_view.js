@@ -1,11 +1,11 @@
-/* Verdicts under the federation's rules: badges, an entry's violations, and reports. A Violation is any SHACL
+/* Verdicts under the federation's rules: badges and reports, for the signed-in pages. A Violation is any SHACL
  * result. One with the severity "violation" is an error; all others are shown as recommendations. */
 import { entryLink } from "./api.js";
 import { h } from "./dom.js";
 import { number, t } from "./i18n.js";
 import { labelled } from "./labels.js";
 import { violationText } from "./violation_text.js";
-/** @import { Content, EntryVerdict, SearchPage, Violation, ViolationReport } from "../types.js" */
+/** @import { Content, Violation, ViolationReport } from "../types.js" */
 
 /** @type {Record<string, string>} */
 const TONES = { yes: "good", no: "bad", unchecked: "warn" };
@@ -29,14 +29,6 @@ const section = (...body) =>
  * @type {(state?: string | null) => HTMLElement | undefined}
  */
 export const verdictBadge = (state) => (state && state !== "no_rule" ? badge(state) : undefined);
-
-/**
- * Returns a note for a search that filters by verdict. `pending_verdicts` is the number of entries that are yet to
- * be validated, or null if the federation has no rules.
- * @type {(page: SearchPage) => Content}
- */
-export const verdictNote = ({ pending_verdicts: pending }) =>
-  pending === null ? h("p", { class: "small" }, t("verdict.no_rules")) : countNote("verdict.incomplete", pending ?? 0);
 
 /** @type {(violation: Violation) => boolean} */
 export const isError = ({ severity }) => severity === "violation";
@@ -88,31 +80,6 @@ function describeViolation(violation) {
     h("p", {}, problem, " ", fix, detail && [" ", h("span", { lang: "en" }, detail)]),
     violation.message && h("p", { class: "small muted" }, h("q", {}, violation.message)),
   ];
-}
-
-/**
- * The section of an entry's page; nothing if there is nothing to fix.
- * @param {EntryVerdict | undefined} verdict
- * @returns {Content}
- */
-export function verdictSection(verdict) {
-  if (!verdict || (verdict.results.length === 0 && !verdict.detail)) return undefined;
-  /* `violations` and `warnings` are totals; `results` may list only some of them. */
-  const { results, detail, violations = 0, warnings = 0 } = verdict;
-  const errors = results.filter(isError);
-  const advice = results.filter((it) => !isError(it)).map((it) => recommendationItem(it));
-  const distinctAdvice = [...new Map(advice.map((it) => [it.textContent, it])).values()];
-  const fold = recommendations(distinctAdvice);
-  const unlisted = warnings - advice.length;
-  if (unlisted > 0) fold?.append(h("p", { class: "small" }, t("change.rest", { n: unlisted })));
-
-  return section(
-    detail && h("p", { lang: "en" }, detail),
-    errors.length > 0 &&
-      h("ul", { class: "lines violations" }, errors.map((it) => h("li", {}, describeViolation(it)))),
-    countNote("verdict.more", violations - errors.length),
-    fold,
-  );
 }
 
 /**

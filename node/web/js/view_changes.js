@@ -20,10 +20,8 @@ function earlierButton(changes) {
   return h("div", {}, button);
 }
 
-export async function open({ place, signal }) {
-  const changes = new Changes({ signal });
+export async function mount(place) {
+  const changes = new Changes();
   await changes.start();
-  replace(place, h("div", { class: "stack" }, h("h1", {}, t("changes.title")), h("p", { class: "lead" }, t("changes.lead")), h("p", { class: "small muted" }, t("changes.checking")),
-    h("div", { class: "row" }, changes.pause, changes.state, routineSwitch(changes)), changes.list, changes.nothing, earlierButton(changes)));
-  return { title: t("changes.title") };
+  replace(place, h("div", { class: "row" }, changes.pause, changes.state, routineSwitch(changes)), changes.list, changes.nothing, earlierButton(changes));
 }

@@ -8,8 +8,8 @@ import { runCheck, trustField } from "./proof_panel.js";
 import { standingOf } from "./proof_standing.js";
 import { notice } from "./states.js";
 
-export async function open({ place, signal }) {
-  const status = await get("/v1/status", { signal }).catch(() => undefined);
+export async function mount(place) {
+  const status = await get("/v1/status").catch(() => undefined);
   const trust = trustField(status?.federation), outcome = h("div", { class: "stack" }), content = h("div");
   let chosen, latest;
   /* Removes the result. A check that is still under way sees from `latest` that it has been superseded. */
@@ -27,7 +27,7 @@ export async function open({ place, signal }) {
     if (own !== latest) return;
     if (!bytes) return replace(outcome, h("div", { role: "alert" }, notice("bad", h("p", {}, t("check.changed")))));
     const isOurs = trust.input.value.trim().toLowerCase() === status?.federation;
-    const shown = await runCheck(outcome, new Uint8Array(bytes), trust.input.value, undefined, (it) => standingOf(it, { isOurs, signal }));
+    const shown = await runCheck(outcome, new Uint8Array(bytes), trust.input.value, undefined, (it) => standingOf(it, { isOurs }));
     if (own !== latest || !shown?.content) return;
     replace(content, h("section", { class: "card stack", "aria-labelledby": "shown" }, h("div", { class: "row" }, h("h2", { id: "shown" }, t("check.content")),
       h("button", { class: "button end", type: "button", on: { click: () => save(shown.content, "document", "application/octet-stream") } }, icon("down"), t("document.download"))), documentView(read(shown.content, shown.leaf.mediaType))));
@@ -47,7 +47,5 @@ export async function open({ place, signal }) {
   drop.addEventListener("dragover", (event) => { event.preventDefault(); drop.classList.add("over"); });
   drop.addEventListener("dragleave", () => drop.classList.remove("over"));
   drop.addEventListener("drop", (event) => { event.preventDefault(); drop.classList.remove("over"); take(event.dataTransfer.files[0]); });
-  replace(place, h("div", { class: "stack loose narrow-page" }, h("header", { class: "stack" }, h("h1", {}, t("check.title")), h("p", { class: "lead" }, t("check.lead"))),
-    h("section", { class: "card stack" }, trust.element, drop, outcome), content, notice("info", h("p", {}, t("proof.about")))));
-  return { title: t("check.title") };
+  replace(place, h("section", { class: "card stack" }, trust.element, drop, outcome), content, notice("info", h("p", {}, t("proof.about"))));
 }

@@ -1,103 +1,57 @@
 #include "node/http/html/search/chips.h"
 
-#include <inttypes.h>
-
 #include "node/control/i18n/locale.h"
-#include "node/control/search/filters.h"
-#include "node/http/html/search/column_choice.h"
 
-void fc_page_search_query_string(const struct fc_html_page *page, struct fc_search_change change,
-                                 struct fc_buf *out)
+void fc_page_search_link(struct fc_html_page *page, const char *query_string)
 {
-    struct fc_buf text = {}, parameters = {};
-    fc_search_parts_join(&page->reading->parts, change, &text, &parameters);
-    if (text.len > 0)
-        fc_search_query_string_add(out, "q", fc_buf_span(&text));
-    if (text.len > 0 && page->keeps_words)
-        fc_search_query_string_add(out, "interpret", fc_span_str("false"));
-    if (out->len > 0 && parameters.len > 0)
-        fc_buf_text(out, "&");
-    fc_buf_put(out, fc_buf_span(&parameters));
-    fc_page_columns_query_string(page, out);
-    out->failed |= text.failed || parameters.failed;
-    fc_buf_finish(&parameters);
-    fc_buf_finish(&text);
+    fc_page_put(page, " rel=\"nofollow\" data-swap href=\"%s/%s%s\"", page->root,
+                query_string[0] ? "search?" : "", query_string);
 }
 
-void fc_page_search_parameters(struct fc_html_page *page, unsigned removed_kinds,
-                               struct fc_search_parameters *out)
+static const char *part_label(const struct fc_page_search *search,
+                              const struct fc_search_part *part)
 {
-    struct fc_buf address = {};
-    if (!page->reading) {
-        fc_search_parameters_add(out, fc_http_query_string(page->call));
-        return;
-    }
-    fc_page_search_query_string(page, (struct fc_search_change){.removed_kinds = removed_kinds},
-                                &address);
-    fc_search_parameters_add(out, fc_buf_span(&address));
-    page->main.failed |= address.failed || out->pairs.failed;
-    fc_buf_finish(&address);
+    struct fc_buf label = {};
+    fc_search_label_part(&(struct fc_search_labeller){search->page->words, search->result}, part,
+                         &label);
+    return fc_page_take(search->page, &label);
 }
 
-void fc_page_search_hidden_fields(struct fc_html_page *page, unsigned removed_kinds)
+static const char *other_label(const struct fc_page_search *search,
+                               const struct fc_search_part *part)
 {
-    static const char *const names[] = {FC_SEARCH_FILTER_NAMES "q", "interpret", "sort"};
-    struct fc_search_parameters parameters = {};
-    struct fc_span value;
-    fc_page_search_parameters(page, removed_kinds, &parameters);
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
-        for (size_t k = 0; fc_search_parameter_at(&parameters, names[i], k, &value); k++)
-            fc_markup(&page->main, nullptr, "<input type=\"hidden\" name=\"%s\" value=\"%.*s\">",
-                      names[i], FC_SPAN_ARGS(value));
-    fc_search_parameters_finish(&parameters);
-}
-
-/* Appends the text, and frees it. */
-static void put_buffer(struct fc_html_page *page, struct fc_buf *text)
-{
-    fc_markup_text(&page->main, fc_buf_span(text));
-    page->main.failed |= text->failed;
-    fc_buf_finish(text);
+    struct fc_buf label = {};
+    fc_search_label_query(&(struct fc_search_labeller){search->page->words, search->result},
+                          part->other, &label);
+    return fc_page_take(search->page, &label);
 }
 
 /* Appends the start of a link's tag, which stays open. The link removes the part, and adds `other`,
  * which may be empty. */
-static void begin_link(struct fc_html_page *page, const struct fc_search_part *part,
+static void begin_link(const struct fc_page_search *search, const struct fc_search_part *part,
                        struct fc_span other)
 {
-    struct fc_buf address = {};
     /* Another search shows its matches again, and not those that state nothing. */
     const struct fc_search_change change = {part, other, 1U << FC_SEARCH_UNSTATED};
-    fc_page_search_query_string(page, change, &address);
-    fc_markup(&page->main, nullptr, "<a rel=\"nofollow\" href=\"%s/search?", page->root);
-    put_buffer(page, &address);
-    fc_markup(&page->main, nullptr, "\"");
+    fc_page_put(search->page, "<a");
+    fc_page_search_link(search->page, fc_page_search_changed(search, change));
 }
 
-static void put_other_link(struct fc_html_page *page, const struct fc_search_labeller *labeller,
-                           const struct fc_search_part *part)
+static void put_other_link(const struct fc_page_search *search, const struct fc_search_part *part)
 {
-    struct fc_buf label = {};
-    fc_search_label_query(labeller, part->other, &label);
-    begin_link(page, part, part->other);
-    fc_markup(&page->main, nullptr, "><bdi>");
-    put_buffer(page, &label);
-    fc_markup(&page->main, nullptr, "</bdi></a>");
+    begin_link(search, part, part->other);
+    fc_page_put(search->page, "><bdi>%s</bdi></a>", other_label(search, part));
 }
 
-static void put_chip(struct fc_html_page *page, const struct fc_search_labeller *labeller,
-                     const struct fc_search_part *part)
+static void put_chip(const struct fc_page_search *search, const struct fc_search_part *part)
 {
-    struct fc_buf label = {}, name = {};
-    fc_search_label_part(labeller, part, &label);
-    fc_search_label_message(page->words, "part.drop", fc_buf_span(&label), &name);
-    fc_markup(&page->main, nullptr, "<li>");
-    begin_link(page, part, fc_span(nullptr, 0));
-    fc_markup(&page->main, nullptr, " class=\"chip\" aria-label=\"");
-    put_buffer(page, &name);
-    fc_markup(&page->main, nullptr, "\"><bdi>");
-    put_buffer(page, &label);
-    fc_markup(&page->main, nullptr, "</bdi> <span aria-hidden=\"true\">×</span></a></li>\n");
+    struct fc_html_page *page = search->page;
+    const char *label = part_label(search, part);
+    fc_page_put(page, "<li>");
+    begin_link(search, part, fc_span(nullptr, 0));
+    fc_page_put(page,
+                " class=\"chip\" aria-label=\"%s\"><bdi>%s</bdi>" FC_ICON("cross") "</a></li>\n",
+                fc_page_message(page, "part.drop", "label", label, nullptr), label);
 }
 
 static bool has_chip(const struct fc_search_parts *parts, const struct fc_search_part *part)
@@ -107,101 +61,94 @@ static bool has_chip(const struct fc_search_parts *parts, const struct fc_search
     return part->kind == FC_SEARCH_FILTER || part->kind == FC_SEARCH_UNSTATED;
 }
 
-static void put_not_applied(struct fc_html_page *page, const struct fc_search_labeller *labeller)
+static void put_not_applied(const struct fc_page_search *search)
 {
-    const struct fc_search_parts *parts = &page->reading->parts;
-    const struct fc_search_part *first = fc_search_parts_find(parts, FC_SEARCH_NOT_APPLIED);
-    if (!first)
-        return;
-    fc_markup(&page->main, page->words,
-              "<p class=\"not-applied\"><strong>{part.not_applied}</strong> ");
-    for (const struct fc_search_part *part = first; part < parts->items + parts->count; part++) {
+    struct fc_html_page *page = search->page;
+    const struct fc_search_parts *parts = &search->reading->parts;
+    const struct fc_page_block line = fc_page_block_begin(
+        page, "<p class=\"not-applied\" data-said><strong>{part.not_applied}</strong> ");
+    for (const struct fc_search_part *part = parts->items; part < parts->items + parts->count;
+         part++) {
         if (part->kind != FC_SEARCH_NOT_APPLIED)
             continue;
-        if (part != first)
-            fc_markup(&page->main, nullptr, " · ");
-        fc_markup(&page->main, nullptr, "<bdi>%.*s</bdi>", FC_SPAN_ARGS(part->typed));
+        fc_page_put(page, "%s<bdi>%.*s</bdi>", fc_page_block_is_empty(page, line) ? "" : " · ",
+                    FC_SPAN_ARGS(part->typed));
         if (part->other.len > 0) {
-            fc_markup(&page->main, nullptr, " → ");
-            put_other_link(page, labeller, part);
+            fc_page_put(page, " → ");
+            put_other_link(search, part);
         }
     }
-    fc_markup(&page->main, nullptr, "</p>\n");
+    (void)fc_page_block_end(page, line, "</p>\n");
 }
 
-static void put_other_readings(struct fc_html_page *page, const struct fc_search_labeller *labeller)
+static void put_other_readings(const struct fc_page_search *search)
 {
-    const struct fc_search_parts *parts = &page->reading->parts;
-    bool has_other = false;
-    fc_markup(&page->main, nullptr, "<p class=\"small readings\">");
+    struct fc_html_page *page = search->page;
+    const struct fc_search_parts *parts = &search->reading->parts;
+    const struct fc_page_block line = fc_page_block_begin(page, "<p class=\"small readings\">");
     for (size_t i = 0; i < parts->count; i++) {
         if (!has_chip(parts, &parts->items[i]) || parts->items[i].other.len == 0)
             continue;
-        if (!has_other)
-            fc_markup(&page->main, page->words, "{part.instead} ");
-        has_other = true;
-        put_other_link(page, labeller, &parts->items[i]);
-        fc_markup(&page->main, nullptr, " · ");
+        if (fc_page_block_is_empty(page, line))
+            fc_page_put(page, "{part.instead} ");
+        put_other_link(search, &parts->items[i]);
+        fc_page_put(page, " · ");
     }
-    fc_markup(&page->main, page->words,
-              "<a rel=\"nofollow\" href=\"%s%.*s&amp;interpret=false\">{part.as_words}</a></p>\n",
-              page->root, FC_SPAN_ARGS(page->path));
+    fc_page_put(page, "<a");
+    fc_page_search_link(
+        page, fc_page_format(page, "%s&interpret=false", fc_page_search_as_typed(search)));
+    fc_page_put(page, ">{part.as_words}</a></p>\n");
 }
 
-void fc_page_search_chips(struct fc_html_page *page, const struct fc_query_result *result)
+void fc_page_search_chips(const struct fc_page_search *search)
 {
-    const struct fc_search_parts *parts = &page->reading->parts;
-    const struct fc_search_labeller labeller = {page->words, result};
-    fc_markup(&page->main, page->words, "<ul class=\"chips\" aria-label=\"{search.chosen}\">");
+    struct fc_html_page *page = search->page;
+    const struct fc_search_parts *parts = &search->reading->parts;
+    const struct fc_page_block list =
+        fc_page_block_begin(page, "<ul class=\"chips\" aria-label=\"{search.chosen}\">");
     for (size_t i = 0; i < parts->count; i++)
         if (has_chip(parts, &parts->items[i]))
-            put_chip(page, &labeller, &parts->items[i]);
-    fc_markup(&page->main, nullptr, "</ul>\n");
-    put_not_applied(page, &labeller);
+            put_chip(search, &parts->items[i]);
+    (void)fc_page_block_end(page, list, "</ul>\n");
+    put_not_applied(search);
     if (parts->is_sentence)
-        put_other_readings(page, &labeller);
-    if (page->reading->titled[0])
-        fc_markup(&page->main, page->words,
-                  "<p class=\"titled\">{part.titled} <a href=\"%s%s\"><bdi>%.*s</bdi></a></p>\n",
-                  page->root, page->reading->titled, FC_SPAN_ARGS(parts->text));
+        put_other_readings(search);
+    if (search->reading->titled[0])
+        fc_page_put(page,
+                    "<p class=\"titled\">{part.titled} <a href=\"%s%s\"><bdi>%.*s</bdi></a></p>\n",
+                    page->root, search->reading->titled, FC_SPAN_ARGS(parts->text));
 }
 
-static void put_loosening(struct fc_html_page *page, const struct fc_search_labeller *labeller,
+static void put_loosening(const struct fc_page_search *search,
                           const struct fc_search_loosening *loosening)
 {
-    struct fc_buf text = {}, price = {};
-    struct fc_span other = fc_span(nullptr, 0);
-    if (loosening->uses_other) {
-        other = loosening->part->other;
-        fc_buf_format(&text, "%s ", fc_word(page->words, "part.instead"));
-        fc_search_label_query(labeller, other, &text);
-    } else {
-        fc_search_label_part(labeller, loosening->part, &text);
-    }
-    fc_buf_format(&text, " (%s: %" PRIu64, fc_word(page->words, "search.results"),
-                  loosening->total);
+    struct fc_html_page *page = search->page;
+    struct fc_buf price = {};
+    fc_page_put(page, "<li>");
+    begin_link(search, loosening->part,
+               loosening->uses_other ? loosening->part->other : fc_span(nullptr, 0));
+    if (loosening->uses_other)
+        fc_page_put(page, " class=\"chip\"><span><bdi>{part.instead} %s</bdi>",
+                    other_label(search, loosening->part));
+    else
+        fc_page_put(page, " class=\"chip\"><span><bdi>%s</bdi>",
+                    part_label(search, loosening->part));
+    fc_page_put(page, " (%s", fc_page_counted(page, "search.found", loosening->total, nullptr));
     if (loosening->currency[0]) {
-        fc_locale_append_money(page->words, loosening->cheapest, loosening->currency, &price);
-        fc_buf_text(&text, ", ");
-        fc_search_label_message(page->words, "price.from", fc_buf_span(&price), &text);
-        text.failed |= price.failed;
-        fc_buf_finish(&price);
+        fc_locale_append_aligned(page->words, loosening->cheapest, 2, loosening->currency, &price);
+        fc_page_put(
+            page, ", %s",
+            fc_page_message(page, "price.from", "price", fc_page_take(page, &price), nullptr));
     }
-    fc_markup(&page->main, nullptr, "<li>");
-    begin_link(page, loosening->part, other);
-    fc_markup(&page->main, nullptr, " class=\"chip\">");
-    put_buffer(page, &text);
-    fc_markup(&page->main, nullptr, ")</a></li>\n");
+    fc_page_put(page, loosening->uses_other ? ")</span></a></li>\n"
+                                            : ")</span>" FC_ICON("cross") "</a></li>\n");
 }
 
-void fc_page_search_loosenings(struct fc_html_page *page, const struct fc_query_result *result)
+void fc_page_search_loosenings(const struct fc_page_search *search)
 {
-    const struct fc_search_labeller labeller = {page->words, result};
-    if (page->reading->loosening_count == 0)
-        return;
-    fc_markup(&page->main, page->words,
-              "<div class=\"blocking\"><p>{search.blocking}</p><ul class=\"chips\">\n");
-    for (size_t i = 0; i < page->reading->loosening_count; i++)
-        put_loosening(page, &labeller, &page->reading->loosenings[i]);
-    fc_markup(&page->main, nullptr, "</ul></div>\n");
+    const struct fc_page_block block = fc_page_block_begin(
+        search->page, "<div class=\"blocking\"><p>{search.blocking}</p><ul class=\"chips\">\n");
+    for (size_t i = 0; i < search->reading->loosening_count; i++)
+        put_loosening(search, &search->reading->loosenings[i]);
+    (void)fc_page_block_end(search->page, block, "</ul></div>\n");
 }

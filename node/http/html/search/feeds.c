@@ -9,9 +9,8 @@
 #include "node/control/rpc/entry_warnings.h"
 #include "node/control/rpc/signature.h"
 #include "node/http/html/entry_times.h"
-#include "node/http/html/internal.h"
 #include "node/http/html/pages.h"
-#include "node/http/html/values.h"
+#include "node/http/server/request_options.h"
 #include "node/http/syntax/text.h"
 #include "store/core/record/restricted.h"
 #include "store/core/replica/news.h"
@@ -325,6 +324,23 @@ static void set_validators(const struct feed *feed, struct fc_span body)
     }
 }
 
+/* Adds the request's text and filters to `query`. Returns false if one of them is invalid. */
+static bool read_search(const struct fc_http_call *call, struct fc_query *query,
+                        struct fc_search_filters *filters)
+{
+    struct fc_span text;
+    struct fc_query_fault error;
+    query->now_ms = fc_http_now_ms(call);
+    if (fc_http_query(call, "q", &text) && text.len > 0) {
+        fc_search_query_string_add(filters->address, "q", text);
+        if (fc_query_parse(query, text, &error) != FC_OK) {
+            (void)snprintf(filters->fault, sizeof filters->fault, "\"q\": %s.", error.text);
+            return false;
+        }
+    }
+    return fc_request_filters(call, query, filters);
+}
+
 /* Parses and runs the query. Returns false if it has answered the call with an error. */
 static bool run_query(struct feed *feed)
 {
@@ -340,7 +356,7 @@ static bool run_query(struct feed *feed)
     }
     /* Reading the parameters also writes them, as a query string, to `feed->query`. */
     struct fc_search_filters filters = {.address = &feed->query};
-    if (!fc_search_params_read(call, &query, &filters)) {
+    if (!read_search(call, &query, &filters)) {
         fc_http_fail(call, 400, "QUERY", "%s", filters.fault);
         return false;
     }

@@ -1,95 +1,61 @@
-/* The filters of the server-rendered search page, as a form of their own. Most filters are
- * facets. A facet is a property, such as the licence, whose values the search counts among its
- * hits. Each value becomes a checkbox, which submits its code (`value`) and shows its name and
- * count. */
-#include "node/http/html/internal.h"
-#include "node/http/html/search/column_choice.h"
-
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
+/* Most filters are facets. A facet is a property, such as the licence, whose values the search
+ * counts among its hits. Each value becomes a checkbox. The other filters are typed. */
+#include "node/http/html/search/filter_form.h"
 
 #include "node/control/i18n/search_layout.h"
-#include "node/control/rows/value_names.h"
-#include "node/control/search/filters.h"
 #include "node/http/html/search/chips.h"
 #include "node/http/html/search/filter_groups.h"
-#include "store/search/parse/filter_syntax.h"
+#include "node/http/html/search/value_label.h"
 
-/* Returns a parameter of the search, or an empty span if it is absent. */
-static struct fc_span query_value(const struct fc_html_page *page, const char *name)
+enum { VALUES_SHOWN = 5 };
+
+static const char *const filter_names[] = {FC_SEARCH_FILTER_NAMES nullptr};
+static const char *const certificate_facets[] = {FC_CERTIFICATE_FACETS, nullptr};
+
+struct form {
+    const struct fc_page_search *search;
+    struct fc_html_page *page;
+    const struct fc_query_result *result; /* may be NULL */
+    struct fc_search_parameters values;
+    /* For each of `filter_names`, how many of its values a visible field has. */
+    size_t shown[sizeof filter_names / sizeof filter_names[0]];
+    bool is_used; /* a field of the group that is being written has a value */
+};
+
+static struct fc_span value_of(const struct form *form, const char *name)
 {
     struct fc_span value;
-    return fc_search_parameter_at(page->fields, name, 0, &value) ? value : fc_span_str("");
+    return fc_search_parameter_at(&form->values, name, 0, &value) ? value : fc_span_str("");
 }
 
-/* Whether `name` has a host name before its first slash, as in "example.org/terms". There is no
- * scheme to test for, because the index stores URLs without one. */
-static bool looks_like_url(struct fc_span name)
+static void note_shown(struct form *form, const char *name, size_t count)
 {
-    const uint8_t *slash = memchr(name.data, '/', name.len);
-    size_t len = slash ? (size_t)(slash - name.data) : 0;
-    return memchr(name.data, '.', len) && !memchr(name.data, ' ', len);
+    form->shown[fc_span_index(fc_span_str(name), filter_names)] = count;
+    form->is_used |= value_of(form, name).len > 0;
 }
 
-/* Returns the label of a facet's value: its translation if there is one, and otherwise its name in
- * the index. The label is empty for a code or URL that has no name. */
-static struct fc_span label_of(const struct fc_html_page *page, enum fc_facet facet,
-                               const struct fc_query_value *value)
+/* -- checkboxes -------------------------------------------------------------------------------- */
+
+static struct fc_query_facet counts_of(const struct form *form, enum fc_query_field field)
 {
-    char key[48];
-    if (facet == FC_FACET_RESTRICTED) {
-        bool yes = fc_span_eq(value->value, fc_span_str("yes"));
-        return fc_span_str(fc_word(page->words, yes ? "access.RESTRICTED" : "access.PUBLIC"));
-    }
-    /* The values of a set facet, such as "hosting-only", are countries. */
-    if (facet == FC_FACET_PLACE || fc_facets[facet].form == FC_FACET_AS_SET)
-        return fc_value_place_name(page->words, value->name);
-
-    /* The key of a value's translation is "<facet>.<value>". Two facets use the messages of
-     * verdicts and of entry states instead. */
-    const char *prefix = fc_facet_name(facet);
-    if (facet == FC_FACET_CONFORMS)
-        prefix = "verdict";
-    else if (facet == FC_FACET_LIFECYCLE)
-        prefix = "state";
-    (void)snprintf(key, sizeof key, "%s.%.*s", prefix, FC_SPAN_ARGS(value->value));
-    /* Only a facet whose definition lists `values` has messages for them. */
-    const char *message =
-        fc_filter_syntaxes[fc_facet_field(facet)].values ? fc_word(page->words, key) : nullptr;
-    if (facet == FC_FACET_LICENSE && fc_span_eq(value->name, fc_span_str("Public domain")))
-        message = fc_word(page->words, "license.public-domain");
-    if (message)
-        return fc_span_str(message);
-    if (facet == FC_FACET_LICENSE && looks_like_url(value->name))
-        return fc_span_str("");
-    return value->name;
+    const enum fc_attribute attribute = fc_field_attribute(field);
+    if (attribute == FC_ATTRIBUTES || !form->result)
+        return fc_filter_group_counts(form->result, fc_field_facet(field));
+    const struct fc_attribute_counts *counts = &form->result->attributes[attribute];
+    return (struct fc_query_facet){
+        .values = counts->values, .value_count = counts->value_count, .others = counts->others};
 }
 
-static void put_checkbox(struct fc_html_page *page, enum fc_facet facet,
-                         const struct fc_query_value *value, bool ticked)
-{
-    char count[24] = "";
-    struct fc_span label = label_of(page, facet, value);
-    if (value->count > 0)
-        snprintf(count, sizeof count, "%" PRIu64, value->count);
-    fc_markup(&page->main, nullptr,
-              "<li><label><input type=\"checkbox\" name=\"%s\" value=\"%.*s\"%s> <bdi "
-              "class=\"name\">%.*s</bdi> <span class=\"number muted\">%s</span></label></li>\n",
-              fc_facet_name(facet), FC_SPAN_ARGS(value->value), ticked ? " checked" : "",
-              FC_SPAN_ARGS(label.len ? label : value->name), count);
-}
-
-static bool is_ticked(const struct fc_html_page *page, enum fc_facet facet, struct fc_span value)
+static bool is_ticked(const struct form *form, const char *name, struct fc_span value)
 {
     struct fc_span other;
-    for (size_t i = 0; fc_search_parameter_at(page->fields, fc_facet_name(facet), i, &other); i++)
+    for (size_t i = 0; fc_search_parameter_at(&form->values, name, i, &other); i++)
         if (fc_span_eq(value, other))
             return true;
     return false;
 }
 
-static bool is_listed(const struct fc_query_facet *counts, struct fc_span value)
+static bool is_counted(const struct fc_query_facet *counts, struct fc_span value)
 {
     for (uint32_t i = 0; i < counts->value_count; i++)
         if (fc_span_eq(counts->values[i].value, value))
@@ -97,386 +63,380 @@ static bool is_listed(const struct fc_query_facet *counts, struct fc_span value)
     return false;
 }
 
-/* Appends a facet's checkboxes. Values that the request selects but the result does not list come
- * first, so that the user can still untick them. A listed value without a label is shown only if it
- * is ticked. */
-static void put_checkboxes(struct fc_html_page *page, const struct fc_query_facet *counts)
+static void put_checkbox(struct form *form, enum fc_query_field field,
+                         const struct fc_query_value *value)
+{
+    struct fc_html_page *page = form->page;
+    const char *name = fc_query_field_name(field);
+    fc_page_put(page,
+                "<li><label><input type=\"checkbox\" id=\"f-%s-%s\" name=\"%s\" value=\"%.*s\"%s>"
+                "<bdi class=\"name\">%s</bdi>",
+                name, fc_page_encoded(page, value->value), name, FC_SPAN_ARGS(value->value),
+                is_ticked(form, name, value->value) ? " checked" : "",
+                fc_page_value_text(page, field, value));
+    if (value->count > 0)
+        fc_page_put(page, "<span class=\"number muted\">%s</span>",
+                    fc_page_number(page, value->count));
+    fc_page_put(page, "</label></li>\n");
+}
+
+/* Ticked values that the result does not count come first, so that they can be unticked. */
+static void put_uncounted(struct form *form, enum fc_query_field field,
+                          const struct fc_query_facet *counts)
+{
+    const char *name = fc_query_field_name(field);
+    const struct fc_span any_member_state = fc_span_str("EU");
+    struct fc_span value;
+    if ((field == FC_QUERY_COUNTRY || field == FC_QUERY_HOSTING) && counts->value_count > 1 &&
+        !is_counted(counts, any_member_state) && !is_ticked(form, name, any_member_state))
+        put_checkbox(form, field, &(struct fc_query_value){.value = any_member_state});
+    for (size_t i = 0; fc_search_parameter_at(&form->values, name, i, &value); i++)
+        if (value.len > 0 && !is_counted(counts, value))
+            put_checkbox(form, field, &(struct fc_query_value){.value = value});
+}
+
+/* Appends the most frequent and the ticked values, and folds the others away. A value without a
+ * name is shown only if it is ticked. */
+static void put_checkboxes(struct form *form, enum fc_query_field field)
+{
+    struct fc_html_page *page = form->page;
+    const char *name = fc_query_field_name(field);
+    const char *note = fc_word_of(page->words, "facet.note", fc_span_str(name));
+    const struct fc_query_facet counts = counts_of(form, field);
+    const struct fc_query_value *folded[FC_QUERY_FACET_VALUES_MAX];
+    size_t shown = 0, folded_count = 0;
+    const struct fc_page_block list =
+        note ? fc_page_block_begin(page, "<p class=\"small muted\">%s</p><ul>\n", note)
+             : fc_page_block_begin(page, "<ul>\n");
+    note_shown(form, name, SIZE_MAX);
+    put_uncounted(form, field, &counts);
+    for (const struct fc_query_value *value = counts.values;
+         value != counts.values + counts.value_count; value++) {
+        const bool ticked = is_ticked(form, name, value->value);
+        if (!ticked && !fc_page_value_label(page, field, value))
+            continue;
+        if (ticked || shown++ < VALUES_SHOWN)
+            put_checkbox(form, field, value);
+        else
+            folded[folded_count++] = value;
+    }
+    if (folded_count == 1) /* it is not worth a click */
+        put_checkbox(form, field, folded[--folded_count]);
+    if (!fc_page_block_end(page, list, "</ul>"))
+        return;
+    if (folded_count > 0)
+        fc_page_put(page, "<details class=\"rest\" id=\"rest-%s\"><summary>%s</summary><ul>\n",
+                    name, fc_page_counted(page, "facet.more", folded_count, nullptr));
+    for (size_t i = 0; i < folded_count; i++)
+        put_checkbox(form, field, folded[i]);
+    if (folded_count > 0)
+        fc_page_put(page, "</ul>");
+    if (counts.others > 0)
+        fc_page_put(page, "<p class=\"small muted\">%s</p>",
+                    fc_page_counted(page, "facet.others", counts.others, nullptr));
+    if (folded_count > 0)
+        fc_page_put(page, "</details>");
+}
+
+static bool can_narrow(const struct form *form, enum fc_query_field field)
+{
+    const struct fc_query_facet counts = counts_of(form, field);
+    if (value_of(form, fc_query_field_name(field)).len > 0)
+        return true;
+    /* Another facet answers the same question more strictly. */
+    if (field == FC_QUERY_LABEL || field == FC_QUERY_HOSTING || field == FC_QUERY_JURISDICTION)
+        return false;
+    return counts.value_count > 1 ||
+           (counts.value_count == 1 && counts.values[0].count < form->result->total);
+}
+
+/* Each level of proof is a facet of its own. The strictest that has values is open. Returns whether
+ * any certificate is attested. */
+static bool put_certificates(struct form *form)
+{
+    struct fc_html_page *page = form->page;
+    const size_t start = page->main.len;
+    bool has_attested = false, has_ticks = false;
+    for (const char *const *name = certificate_facets; *name; name++)
+        has_ticks |= value_of(form, *name).len > 0;
+    for (const char *const *name = certificate_facets; *name; name++) {
+        enum fc_query_field field;
+        if (fc_query_field_find(fc_span_str(*name), &field) != FC_OK)
+            continue;
+        const bool is_open = has_ticks ? value_of(form, *name).len > 0 : page->main.len == start;
+        const struct fc_page_block level = fc_page_block_begin(
+            page, "<details class=\"level\" id=\"level-%s\"%s><summary>%s</summary>", *name,
+            is_open ? " open" : "", fc_page_word(page, "facet.name", *name));
+        put_checkboxes(form, field);
+        has_attested |= fc_page_block_end(page, level, "</details>") && field != FC_QUERY_CERTIFIED;
+    }
+    return has_attested;
+}
+
+/* -- typed filters ----------------------------------------------------------------------------- */
+
+/* Appends a field with its label. The field's tag stays open for further attributes. */
+static void begin_field(struct form *form, const char *name, const char *label)
+{
+    note_shown(form, name, 1);
+    fc_page_put(form->page,
+                "<label>%s<input class=\"field\" type=\"text\" autocomplete=\"off\" id=\"f-%s\" "
+                "name=\"%s\" value=\"%.*s\"",
+                label, name, name, FC_SPAN_ARGS(value_of(form, name)));
+}
+
+static void end_fields(struct form *form, const char *group)
+{
+    fc_page_put(form->page,
+                "<button class=\"button small\" id=\"apply-%s\">{filter.apply}</button></div>",
+                group);
+}
+
+static bool has_any(const struct form *form, const char *const *names)
+{
+    for (; *names; names++)
+        if (value_of(form, *names).len > 0)
+            return true;
+    return false;
+}
+
+/* Whether a facet has a value that begins like this, and there is more than one match to narrow. */
+static bool has_values(const struct form *form, enum fc_query_field field, const char *start)
+{
+    const struct fc_query_facet counts = counts_of(form, field);
+    for (uint32_t i = 0; i < counts.value_count; i++)
+        if (fc_span_has_at(counts.values[i].value, 0, start))
+            return form->result->total > 1;
+    return false;
+}
+
+static void put_place_field(struct form *form)
+{
+    if (value_of(form, "place_name").len == 0 && !has_values(form, FC_QUERY_PLACE, ""))
+        return;
+    fc_page_put(form->page, "<div class=\"typed\">");
+    begin_field(form, "place_name", "");
+    fc_page_put(form->page,
+                " aria-label=\"{filter.place}\" placeholder=\"{filter.place}\"></label>");
+    end_fields(form, "place");
+}
+
+static void put_cost_fields(struct form *form)
+{
+    static const char *const names[] = {"monthly_max", "min-term", nullptr};
+    struct fc_html_page *page = form->page;
+    /* A link may bring another range of terms, which the box then keeps. */
+    const struct fc_span term = value_of(form, "min-term");
+    if (!has_any(form, names) && !has_values(form, FC_QUERY_PRICE, "paid"))
+        return;
+    fc_page_put(page, "<div class=\"typed\">");
+    begin_field(form, "monthly_max", fc_word(page->words, "filter.monthly_max"));
+    note_shown(form, "min-term", 1);
+    /* An amount without a currency is in the one that the reader has chosen. */
+    fc_page_put(
+        page,
+        " placeholder=\"50 %s\" aria-describedby=\"cost-note\"></label><label class=\"tick\">"
+        "<input type=\"checkbox\" id=\"f-min-term\" name=\"min-term\" value=\"%.*s\"%s> "
+        "{filter.no_term}</label><p id=\"cost-note\" class=\"small "
+        "muted\">{filter.monthly_note}</p>",
+        form->search->is_currency_chosen ? page->currency : "EUR",
+        FC_SPAN_ARGS(term.len > 0 ? term : fc_span_str("<=1")), term.len > 0 ? " checked" : "");
+    end_fields(form, "price");
+}
+
+static void put_date_fields(struct form *form)
+{
+    static const char *const ends[] = {"modified_from", "modified_to", "issued_from", "issued_to",
+                                       "time_from",     "time_to",     nullptr};
+    static const char *const labels[] = {"field.modified", "field.published", "field.period"};
+    struct fc_html_page *page = form->page;
+    if (!has_any(form, ends) && !has_values(form, FC_QUERY_KIND, "data"))
+        return;
+    for (size_t i = 0; ends[i]; i++) {
+        const bool is_start = i % 2 == 0;
+        if (is_start)
+            fc_page_put(page, "<fieldset class=\"typed dates\"><legend>%s</legend>",
+                        fc_word(page->words, labels[i / 2]));
+        begin_field(form, ends[i], fc_word(page->words, is_start ? "filter.from" : "filter.to"));
+        fc_page_put(
+            page,
+            " pattern=\"%s\" title=\"{filter.date_hint}\" aria-describedby=\"date-hint\"></label>",
+            "\\s*\\d{4}(-(0[1-9]|1[0-2])(-(0[1-9]|[12]\\d|3[01]))?)?\\s*");
+        if (!is_start)
+            fc_page_put(page, "</fieldset>");
+    }
+    fc_page_put(
+        page,
+        "<div class=\"typed\"><p id=\"date-hint\" class=\"small muted\">{filter.date_hint}</p>");
+    end_fields(form, "date");
+}
+
+/* Appends a field for the end of the range that buyers ask for, if the results state the quantity.
+ */
+static void put_quantity_field(struct form *form, enum fc_attribute attribute)
+{
+    struct fc_html_page *page = form->page;
+    const struct fc_attribute_definition *definition = &fc_attributes[attribute];
+    const char *name = fc_page_format(page, "%s_%s", definition->name,
+                                      definition->lower_is_better ? "max" : "min");
+    const char *label = fc_page_word(page, "field", definition->name);
+    const char *unit = fc_attribute_unit_symbol(attribute);
+    if (value_of(form, name).len == 0 &&
+        counts_of(form, fc_attribute_field(attribute)).value_count == 0)
+        return;
+    begin_field(form, name, unit[0] ? fc_page_format(page, "%s (%s)", label, unit) : label);
+    fc_page_put(page, " inputmode=\"decimal\" placeholder=\"%s\"></label>",
+                definition->lower_is_better ? "≤" : fc_word(page->words, "filter.at_least"));
+}
+
+static void put_size_fields(struct form *form)
+{
+    static const char *const site[] = {"near", "near_km", nullptr};
+    struct fc_html_page *page = form->page;
+    const struct fc_page_block fields = fc_page_block_begin(page, "<div class=\"typed sizes\">");
+    for (unsigned i = 0; i < FC_ATTRIBUTES; i++)
+        if (fc_attributes[i].type == FC_ATTRIBUTE_QUANTITY)
+            put_quantity_field(form, (enum fc_attribute)i);
+    if (fc_page_block_is_empty(page, fields) && !has_any(form, site) &&
+        !has_values(form, FC_QUERY_HOSTING, "")) {
+        (void)fc_page_block_end(page, fields, "");
+        return;
+    }
+    begin_field(form, "near", fc_word(page->words, "filter.near"));
+    fc_page_put(page, "></label>");
+    begin_field(form, "near_km", fc_word(page->words, "filter.radius"));
+    fc_page_put(page, " inputmode=\"numeric\" placeholder=\"50\"></label>");
+    end_fields(form, "size");
+}
+
+/* -- groups ------------------------------------------------------------------------------------ */
+
+/* Returns whether the group is open even if none of its fields has a value. */
+static bool put_fields(struct form *form, const char *name)
+{
+    static const char *const usually_open[] = {"kind", "theme", "format", nullptr};
+    enum fc_query_field field;
+    if (strcmp(name, "certificates") == 0)
+        return put_certificates(form);
+    if (strcmp(name, "size") == 0) {
+        put_size_fields(form);
+        return form->search->is_table;
+    }
+    if (strcmp(name, "date") == 0) {
+        put_date_fields(form);
+    } else if (fc_query_field_find(fc_span_str(name), &field) == FC_OK) {
+        if (can_narrow(form, field))
+            put_checkboxes(form, field);
+        if (field == FC_QUERY_PLACE)
+            put_place_field(form);
+        if (field == FC_QUERY_PRICE)
+            put_cost_fields(form);
+    }
+    return fc_span_is_one_of(fc_span_str(name), usually_open);
+}
+
+static const char *group_title(const struct fc_html_page *page, const char *name)
+{
+    if (strcmp(name, "size") == 0 || strcmp(name, "date") == 0)
+        return fc_page_word(page, "filter", name);
+    if (fc_attribute_named(fc_span_str(name)) < FC_ATTRIBUTES)
+        return fc_page_word(page, "field", name);
+    return fc_page_word(page, "facet.name", strcmp(name, "certificates") == 0 ? "label" : name);
+}
+
+/* Appends a group to `main` or to `more`, or leaves it out. A group that is in use is never left
+ * out, and is open. Returns whether it has put such a group in `more`. */
+static bool place_group(struct form *form, const struct fc_filter_group *group, struct fc_buf *more)
+{
+    struct fc_html_page *page = form->page;
+    struct fc_buf *out = &page->main;
+    const size_t start = out->len;
+    const enum fc_filter_place place = fc_filter_group_place(group, form->result);
+    const char *title = group_title(page, group->name);
+    form->is_used = false;
+    const bool is_open = put_fields(form, group->name) || form->is_used;
+    const char *fields = fc_page_copy(page, fc_span_from(fc_buf_span(out), start));
+    out->len = start;
+    if (!fields[0] || (place == FC_FILTER_LEFT_OUT && !form->is_used))
+        return false;
+    if (place != FC_FILTER_MAIN)
+        out = more;
+    fc_markup(out, nullptr,
+              "<details class=\"facet\" id=\"group-%s\" data-facet=\"%s\"%s><summary>%s</summary>"
+              "<fieldset aria-label=\"%s\">",
+              group->name, group->name, is_open ? " open" : "", title, title);
+    fc_buf_text(out, fields);
+    fc_markup(out, nullptr, "</fieldset></details>\n");
+    return form->is_used && out == more;
+}
+
+static void put_groups(struct form *form)
+{
+    struct fc_html_page *page = form->page;
+    struct fc_filter_group group;
+    struct fc_buf more = {};
+    bool is_more_used = false;
+    for (size_t i = 0; fc_filter_group_at(i, &group); i++)
+        is_more_used |= place_group(form, &group, &more);
+    if (more.len > 0) {
+        fc_page_put(page,
+                    "<details class=\"facet more-filters\" id=\"group-more\" data-facet=\"more\"%s>"
+                    "<summary>{filter.more}</summary><div>\n",
+                    is_more_used ? " open" : "");
+        fc_buf_put(&page->main, fc_buf_span(&more));
+        fc_page_put(page, "</div></details>\n");
+    }
+    page->main.failed |= more.failed;
+    fc_buf_finish(&more);
+}
+
+/* -- the form ---------------------------------------------------------------------------------- */
+
+static void put_hidden(struct form *form, const char *name, size_t first)
 {
     struct fc_span value;
-    fc_markup(&page->main, nullptr, "<ul>\n");
-    for (size_t i = 0;
-         fc_search_parameter_at(page->fields, fc_facet_name(counts->facet), i, &value); i++)
-        if (value.len > 0 && !is_listed(counts, value))
-            put_checkbox(page, counts->facet,
-                         &(struct fc_query_value){.value = value, .name = value}, true);
-    for (uint32_t i = 0; i < counts->value_count; i++) {
-        const struct fc_query_value *counted = &counts->values[i];
-        bool ticked = is_ticked(page, counts->facet, counted->value);
-        if (ticked || label_of(page, counts->facet, counted).len > 0)
-            put_checkbox(page, counts->facet, counted, ticked);
-    }
-    fc_markup(&page->main, nullptr, "</ul>");
+    for (size_t i = first;
+         first != SIZE_MAX && fc_search_parameter_at(&form->values, name, i, &value); i++)
+        if (value.len > 0)
+            fc_page_put(form->page, "<input type=\"hidden\" name=\"%s\" value=\"%.*s\">", name,
+                        FC_SPAN_ARGS(value));
 }
 
-static void put_cost_fields(struct fc_html_page *page)
+static bool has_filter(const struct fc_page_search *search)
 {
-    /* A link may bring another range of terms, which the box then keeps. */
-    const struct fc_span term = query_value(page, "min-term");
-    /* An amount without a currency is in the one that the reader has chosen. */
-    const char *hint = fc_word(page->words, "filter.monthly_hint");
-    if (page->currency && !page->feed_currency && strcmp(page->currency, "EUR") != 0)
-        hint = "";
-    fc_markup(&page->main, page->words,
-              "<div class=\"typed\"><label>{filter.monthly_max} <input class=\"field\" "
-              "name=\"monthly_max\" value=\"%.*s\" aria-describedby=\"price-note\"></label>"
-              "<label><input type=\"checkbox\" name=\"min-term\" value=\"%.*s\"%s> "
-              "{filter.no_term}</label><p id=\"price-note\" class=\"small muted\">"
-              "%s {filter.monthly_note}</p></div>",
-              FC_SPAN_ARGS(query_value(page, "monthly_max")),
-              FC_SPAN_ARGS(term.len > 0 ? term : fc_span_str("<=1")),
-              term.len > 0 ? " checked" : "", hint);
+    return search->reading && fc_search_parts_find(&search->reading->parts, FC_SEARCH_FILTER);
 }
 
-/* Appends a facet's checkboxes. A facet without values is left out, except for the place, which
- * also has a text field. */
-static void put_facet(struct fc_html_page *page, const struct fc_query_result *result,
-                      enum fc_facet facet)
+void fc_page_filter_form(const struct fc_page_search *search)
 {
-    const struct fc_query_facet counts = fc_filter_group_counts(result, facet);
-    char key[48];
-    bool has_values = counts.value_count > 0 || query_value(page, fc_facet_name(facet)).len > 0;
-    const bool has_cost_filter =
-        facet == FC_FACET_PRICE &&
-        (query_value(page, "monthly_max").len > 0 || query_value(page, "min-term").len > 0);
-    if (!has_values && !has_cost_filter && facet != FC_FACET_PLACE)
-        return;
-
-    snprintf(key, sizeof key, "facet.name.%s", fc_facet_name(facet));
-    fc_markup(&page->main, nullptr, "<fieldset><legend>%s</legend>", fc_word(page->words, key));
-    (void)snprintf(key, sizeof key, "facet.note.%s", fc_facet_name(facet));
-    if (fc_word(page->words, key))
-        fc_markup(&page->main, nullptr, "<p class=\"small muted\">%s</p>",
-                  fc_word(page->words, key));
-    if (has_values)
-        put_checkboxes(page, &counts);
-
-    if (facet == FC_FACET_PRICE)
-        put_cost_fields(page);
-    if (facet == FC_FACET_PLACE) {
-        fc_markup(&page->main, page->words,
-                  "<div class=\"typed\"><input class=\"field\" name=\"place_name\" value=\"%.*s\" "
-                  "aria-label=\"{filter.place}\" placeholder=\"{filter.place}\"></div>",
-                  FC_SPAN_ARGS(query_value(page, "place_name")));
-    }
-    fc_markup(&page->main, nullptr, "</fieldset>\n");
-}
-
-static void put_text_field(struct fc_html_page *page, const char *name, const char *label_key,
-                           const char *unit, const char *placeholder)
-{
-    fc_markup(&page->main, nullptr,
-              "<label>%s%s%s%s <input class=\"field\" name=\"%s\" value=\"%.*s\" "
-              "placeholder=\"%s\"></label> ",
-              fc_word(page->words, label_key), unit[0] ? " (" : "", unit, unit[0] ? ")" : "", name,
-              FC_SPAN_ARGS(query_value(page, name)), placeholder);
-}
-
-enum { PARAMETER_BYTES = 48 };
-
-/* Writes the parameter of an attribute's field: a code, or the end of a range that buyers ask for.
- */
-static const char *parameter_of(enum fc_attribute attribute, char out[PARAMETER_BYTES])
-{
-    const struct fc_attribute_definition *definition = &fc_attributes[attribute];
-    const char *bound = definition->lower_is_better ? "_max" : "_min";
-    (void)snprintf(out, PARAMETER_BYTES, "%s%s", definition->name,
-                   definition->type == FC_ATTRIBUTE_QUANTITY ? bound : "");
-    return out;
-}
-
-/* Appends a field for each attribute that the results state, and those of `near`. */
-static void put_size_fields(struct fc_html_page *page, const struct fc_query_result *result)
-{
-    fc_markup(&page->main, page->words,
-              "<fieldset><legend>{filter.size}</legend><div class=\"typed sizes\">");
-    for (unsigned i = 0; i < FC_ATTRIBUTES; i++) {
-        const struct fc_attribute_definition *attribute = &fc_attributes[i];
-        const bool is_stated = result && result->attributes[i].value_count > 0;
-        char name[PARAMETER_BYTES], key[PARAMETER_BYTES], example[FC_ATTRIBUTE_CODE_BYTES] = "";
-        const char *hint =
-            attribute->lower_is_better ? "≤" : fc_word(page->words, "filter.at_least");
-        if (query_value(page, parameter_of((enum fc_attribute)i, name)).len == 0 && !is_stated)
-            continue;
-        if (is_stated)
-            (void)snprintf(example, sizeof example, "%.*s",
-                           FC_SPAN_ARGS(result->attributes[i].values[0].value));
-        (void)snprintf(key, sizeof key, "field.%s", attribute->name);
-        put_text_field(page, name, key, fc_attribute_unit_symbol((enum fc_attribute)i),
-                       attribute->type == FC_ATTRIBUTE_QUANTITY ? hint : example);
-    }
-    put_text_field(page, "near", "filter.near", "", "");
-    put_text_field(page, "near_km", "filter.radius", "", "50");
-    fc_markup(&page->main, nullptr, "</div></fieldset>\n");
-}
-
-static void put_date_range(struct fc_html_page *page, const char *title_key, const char *from_name,
-                           const char *to_name)
-{
-    fc_markup(&page->main, page->words,
-              "<fieldset><legend>%s</legend><div class=\"typed\">"
-              "<label>{filter.from} <input class=\"field\" name=\"%s\" value=\"%.*s\"></label> "
-              "<label>{filter.to} <input class=\"field\" name=\"%s\" value=\"%.*s\"></label>"
-              "<p class=\"small muted\">{filter.date_hint}</p></div></fieldset>\n",
-              fc_word(page->words, title_key), from_name,
-              FC_SPAN_ARGS(query_value(page, from_name)), to_name,
-              FC_SPAN_ARGS(query_value(page, to_name)));
-}
-
-static void put_order(struct fc_html_page *page, struct fc_span value, struct fc_span name,
-                      bool is_selected)
-{
-    struct fc_buf label = {};
-    fc_search_label_order(page->words, name, &label);
-    fc_markup(&page->main, nullptr, "<option value=\"%.*s\"%s>%.*s</option>", FC_SPAN_ARGS(value),
-              is_selected ? " selected" : "", FC_SPAN_ARGS(label));
-    page->main.failed |= label.failed;
-    fc_buf_finish(&label);
-}
-
-static void put_sort(struct fc_html_page *page)
-{
-    static const char *const offered[] = {"best", "modified", "newest", "oldest",
-                                          "name", "monthly",  nullptr};
-    const struct fc_search_part *part = nullptr;
-    struct fc_span order = fc_span_str("best");
-    if (page->reading)
-        part = fc_search_parts_find(&page->reading->parts, FC_SEARCH_ORDER);
-    if (part)
-        order = fc_span_from(fc_buf_span(&part->query), strlen("sort:"));
-    fc_markup(&page->main, page->words,
-              "<fieldset><legend>{search.sort}</legend><div class=\"typed\">"
-              "<select class=\"field\" name=\"sort\" aria-label=\"{search.sort}\">");
-    for (size_t i = 0; offered[i]; i++) {
-        const struct fc_span name = fc_span_str(offered[i]);
-        const bool is_selected = fc_span_eq(name, order);
-        /* An order that nobody has chosen goes on following the filters. */
-        if (is_selected && (!part || part->is_implied))
-            put_order(page, fc_span_str(""), name, true);
-        else
-            put_order(page, name, name, is_selected);
-    }
-    if (!fc_span_is_one_of(order, offered)) /* only links and queries ask for the others */
-        put_order(page, order, order, true);
-    fc_markup(&page->main, nullptr, "</select></div></fieldset>\n");
-}
-
-/* Carries over the filters that have no visible field. Returns whether the request has any
- * filter. */
-static bool put_hidden_fields(struct fc_html_page *page)
-{
-    static const char *const names[] = {FC_SEARCH_FILTER_NAMES};
-    /* The filters that have a visible field. Each name has a space on both sides, so that strstr
-     * can match whole names. */
-    static const char with_field[] =
-        " open license format place place_name modified_from modified_to "
-        "time_from time_to conforms restricted category certified "
-        "hosting-only jurisdiction-only exit lifecycle price monthly_max min-term "
-        "attested attested-strict provider-attested near near_km ";
-    bool has_filter = false;
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        char padded_name[32], parameter[PARAMETER_BYTES];
-        struct fc_span value;
-        bool has_field = false;
-        for (unsigned k = 0; k < FC_ATTRIBUTES; k++)
-            has_field |= strcmp(names[i], parameter_of((enum fc_attribute)k, parameter)) == 0;
-        for (size_t k = 0; fc_search_parameter_at(page->fields, names[i], k, &value); k++) {
-            snprintf(padded_name, sizeof padded_name, " %s ", names[i]);
-            has_filter = has_filter || (value.len > 0 && strcmp(names[i], "currency") != 0);
-            if (value.len > 0 && !strstr(with_field, padded_name) && (!has_field || k > 0)) {
-                fc_markup(&page->main, nullptr,
-                          "<input type=\"hidden\" name=\"%s\" value=\"%.*s\">", names[i],
-                          FC_SPAN_ARGS(value));
-            }
-        }
-    }
-    return has_filter;
-}
-
-static const char *const certificate_facets[] = {FC_CERTIFICATE_FACETS, nullptr};
-
-/* Returns false if the form has no checkboxes for a facet of this name. */
-static bool find_facet(const char *name, enum fc_facet *out)
-{
-    for (unsigned i = 0; i < FC_FACETS; i++) {
-        *out = (enum fc_facet)i;
-        if (FC_FORM_FACETS >> i & 1 && strcmp(name, fc_facet_name(*out)) == 0)
-            return true;
-    }
-    return false;
-}
-
-/* Appends one group with a folded list for each level of proof. The first list is open. */
-static void put_certificates(struct fc_html_page *page, const struct fc_query_result *result)
-{
-    size_t listed = 0;
-    for (const char *const *name = certificate_facets; *name; name++) {
-        enum fc_facet facet;
-        char title[48], note[48];
-        if (!find_facet(*name, &facet))
-            continue;
-        const struct fc_query_facet counts = fc_filter_group_counts(result, facet);
-        const bool is_used = query_value(page, *name).len > 0;
-        if (counts.value_count == 0 && !is_used)
-            continue;
-        if (listed == 0)
-            fc_markup(&page->main, page->words, "<fieldset><legend>{facet.name.label}</legend>");
-        (void)snprintf(title, sizeof title, "facet.name.%s", *name);
-        (void)snprintf(note, sizeof note, "facet.note.%s", *name);
-        fc_markup(&page->main, nullptr,
-                  "<details class=\"level\"%s><summary>%s</summary><p class=\"small muted\">%s</p>",
-                  listed == 0 || is_used ? " open" : "", fc_word(page->words, title),
-                  fc_word(page->words, note));
-        put_checkboxes(page, &counts);
-        fc_markup(&page->main, nullptr, "</details>");
-        listed++;
-    }
-    if (listed > 0)
-        fc_markup(&page->main, nullptr, "</fieldset>\n");
-}
-
-/* Appends the group's fields, if this form has any for it. */
-static void put_group(struct fc_html_page *page, const struct fc_query_result *result,
-                      const char *name)
-{
-    enum fc_facet facet;
-    if (strcmp(name, "size") == 0) {
-        put_size_fields(page, result);
-    } else if (strcmp(name, "date") == 0) {
-        put_date_range(page, "field.modified", "modified_from", "modified_to");
-        put_date_range(page, "field.period", "time_from", "time_to");
-    } else if (strcmp(name, "certificates") == 0) {
-        put_certificates(page, result);
-    } else if (find_facet(name, &facet)) {
-        put_facet(page, result, facet);
-    }
-}
-
-static bool has_any(const struct fc_html_page *page, const char *const *parameters)
-{
-    for (; *parameters; parameters++)
-        if (query_value(page, *parameters).len > 0)
-            return true;
-    return false;
-}
-
-/* Whether one of the group's fields has a value. */
-static bool is_group_used(const struct fc_html_page *page, const char *name)
-{
-    static const char *const date[] = {"modified_from", "modified_to", "time_from", "time_to",
-                                       nullptr};
-    static const char *const place[] = {"place", "place_name", nullptr};
-    static const char *const site[] = {"near", "near_km", nullptr};
-    enum fc_facet facet;
-    if (strcmp(name, "date") == 0)
-        return has_any(page, date);
-    if (strcmp(name, "place") == 0)
-        return has_any(page, place);
-    if (strcmp(name, "size") != 0)
-        return find_facet(name, &facet) && query_value(page, name).len > 0;
-    for (unsigned i = 0; i < FC_ATTRIBUTES; i++) {
-        char parameter[PARAMETER_BYTES];
-        if (query_value(page, parameter_of((enum fc_attribute)i, parameter)).len > 0)
-            return true;
-    }
-    return has_any(page, site);
-}
-
-/* A group that is in use is always in sight, since the form would otherwise lose or hide its value.
- */
-static void put_groups(struct fc_html_page *page, const struct fc_query_result *result,
-                       enum fc_filter_place wanted)
-{
-    for (size_t i = 0; fc_filter_group_at(i); i++) {
-        const struct fc_filter_group *group = fc_filter_group_at(i);
-        enum fc_filter_place place = FC_FILTER_MAIN;
-        if (!is_group_used(page, group->name))
-            place = fc_filter_group_place(group, result);
-        if (place == wanted)
-            put_group(page, result, group->name);
-    }
-}
-
-static void put_more_filters(struct fc_html_page *page, const struct fc_query_result *result)
-{
-    const size_t start = page->main.len;
-    fc_markup(&page->main, page->words,
-              "<details class=\"more-filters\"><summary>{filter.more}</summary>"
-              "<div class=\"facets\">\n");
-    const size_t first_group = page->main.len;
-    put_groups(page, result, FC_FILTER_MORE);
-    if (page->main.len == first_group)
-        page->main.len = start;
-    else
-        fc_markup(&page->main, nullptr, "</div></details>");
-}
-
-static void put_clearing_link(struct fc_html_page *page)
-{
-    const struct fc_search_change change = {
+    /* The currency has a control of its own, and another search shows its matches again, and not
+     * those that state nothing. */
+    const struct fc_search_change fields = {.removed_kinds = 1U << FC_SEARCH_CURRENCY |
+                                                             1U << FC_SEARCH_UNSTATED};
+    const struct fc_search_change cleared = {
         .removed_kinds = ~(1U << FC_SEARCH_WORDS | 1U << FC_SEARCH_CURRENCY)};
-    struct fc_buf address = {};
-    if (page->reading)
-        fc_page_search_query_string(page, change, &address);
+    struct fc_html_page *page = search->page;
+    struct form form = {.search = search, .page = page, .result = search->result};
+    if (search->reading)
+        fc_search_parameters_add(&form.values, fc_span_str(fc_page_search_changed(search, fields)));
     else
-        fc_search_query_string_add(&address, "q", query_value(page, "q"));
-    fc_markup(&page->main, page->words, " <a href=\"%s/search?%.*s\">{search.clear}</a>",
-              page->root, FC_SPAN_ARGS(address));
-    page->main.failed |= address.failed;
-    fc_buf_finish(&address);
-}
-
-/* The form stays closed for what was only typed, so that the results are in sight. */
-static bool has_chosen_filter(const struct fc_html_page *page)
-{
-    if (!page->reading)
-        return true;
-    const struct fc_search_parts *parts = &page->reading->parts;
-    for (size_t i = 0; i < parts->count; i++)
-        if (parts->items[i].is_parameter && parts->items[i].kind == FC_SEARCH_FILTER)
-            return true;
-    return false;
-}
-
-void fc_page_filter_form(struct fc_html_page *page, const struct fc_query_result *result)
-{
-    static const char *const carried[] = {"q", "interpret"};
-    struct fc_search_parameters fields = {};
-    /* Another search shows its matches again, and not those that state nothing. */
-    fc_page_search_parameters(page, 1U << FC_SEARCH_UNSTATED, &fields);
-    page->fields = &fields;
-    fc_markup(&page->main, nullptr, "<form action=\"%s/search\" class=\"row\">", page->root);
-    for (size_t i = 0; i < sizeof carried / sizeof carried[0]; i++)
-        if (query_value(page, carried[i]).len > 0)
-            fc_markup(&page->main, nullptr, "<input type=\"hidden\" name=\"%s\" value=\"%.*s\">",
-                      carried[i], FC_SPAN_ARGS(query_value(page, carried[i])));
-    fc_page_columns_hidden_fields(page);
-    const bool filtered = put_hidden_fields(page);
-    fc_markup(&page->main, page->words,
-              "<details class=\"plain-filters\"%s><summary>{search.narrow}</summary>"
-              "<div class=\"facets\">\n",
-              has_chosen_filter(page) ? " open" : "");
-
-    put_groups(page, result, FC_FILTER_MAIN);
-    put_sort(page);
-    fc_markup(&page->main, nullptr, "</div>");
-    put_more_filters(page, result);
-
-    fc_markup(&page->main, page->words,
-              "<p class=\"small muted\">{facet.note.country}</p>"
-              "<p><button class=\"button\">{filter.apply}</button>");
-    if (filtered)
-        put_clearing_link(page);
-    fc_markup(&page->main, nullptr, "</p></details></form>\n");
-    page->fields = nullptr;
-    fc_search_parameters_finish(&fields);
+        fc_search_parameters_add(&form.values, fc_http_query_string(page->call));
+    fc_page_put(page,
+                "<details class=\"narrow\" id=\"narrow\"%s><summary>{search.narrow}</summary>"
+                "<form id=\"filters\" class=\"facets\" action=\"%s/search\" data-swap>\n",
+                search->reading ? "" : " open", page->root);
+    put_hidden(&form, "q", 0);
+    put_hidden(&form, "interpret", 0);
+    put_hidden(&form, "without", 0);
+    put_groups(&form);
+    for (size_t i = 0; filter_names[i]; i++)
+        put_hidden(&form, filter_names[i], form.shown[i]);
+    fc_page_put(page, "<button class=\"button main without-script\">{filter.apply}</button>");
+    if (has_filter(search)) {
+        fc_page_put(page, "<a class=\"button\"");
+        fc_page_search_link(page, fc_page_search_changed(search, cleared));
+        fc_page_put(page, ">{search.clear}</a>");
+    }
+    fc_page_put(page, "</form></details>\n");
+    fc_search_parameters_finish(&form.values);
 }

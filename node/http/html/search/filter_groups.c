@@ -10,11 +10,34 @@ enum { SMALLEST_SHARE = 20 }; /* a scope with under a twentieth of the matches i
 static const struct fc_filter_group groups[] = {FC_FILTER_GROUP_TABLE(GROUP)};
 #undef GROUP
 
-const struct fc_filter_group *fc_filter_group_at(size_t index)
+static bool is_in_table(const char *name)
 {
-    if (index >= sizeof groups / sizeof groups[0])
-        return nullptr;
-    return &groups[index];
+    static const char *const certificate_facets[] = {FC_CERTIFICATE_FACETS, nullptr};
+    for (size_t i = 0; i < sizeof groups / sizeof groups[0]; i++)
+        if (strcmp(groups[i].name, name) == 0)
+            return true;
+    return fc_span_is_one_of(fc_span_str(name), certificate_facets);
+}
+
+bool fc_filter_group_at(size_t index, struct fc_filter_group *out)
+{
+    size_t count = sizeof groups / sizeof groups[0];
+    if (index < count) {
+        *out = groups[index];
+        return true;
+    }
+    for (unsigned i = 0; i < FC_FACETS; i++) {
+        *out = (struct fc_filter_group){fc_facet_name((enum fc_facet)i), "any", true};
+        if (!is_in_table(out->name) && count++ == index)
+            return true;
+    }
+    for (unsigned i = 0; i < FC_ATTRIBUTES; i++) {
+        *out = (struct fc_filter_group){fc_attributes[i].name, "service", true};
+        if (fc_attributes[i].type != FC_ATTRIBUTE_QUANTITY && !is_in_table(out->name) &&
+            count++ == index)
+            return true;
+    }
+    return false;
 }
 
 struct fc_query_facet fc_filter_group_counts(const struct fc_query_result *result,

@@ -1,4 +1,4 @@
-/* Decides where the form shows each group of filters, as node/web/js/filter_groups.js does. */
+/* Decides where the side bar shows each group of filters. */
 #ifndef FC_NODE_HTTP_HTML_SEARCH_FILTER_GROUPS_H
 #define FC_NODE_HTTP_HTML_SEARCH_FILTER_GROUPS_H
 
@@ -12,8 +12,9 @@ struct fc_filter_group {
 
 enum fc_filter_place { FC_FILTER_MAIN, FC_FILTER_MORE, FC_FILTER_LEFT_OUT };
 
-/* Returns NULL after the last group. */
-const struct fc_filter_group *fc_filter_group_at(size_t index);
+/* Lists the table's groups, and then the facets and attributes that have no row there. Returns
+ * false after the last. */
+bool fc_filter_group_at(size_t index, struct fc_filter_group *out);
 
 /* `result` must have the facet of kinds. If it is NULL, every group applies. */
 enum fc_filter_place fc_filter_group_place(const struct fc_filter_group *group,

@@ -1,240 +1,251 @@
 #include "node/http/html/search/machine_table.h"
 
-#include <stdio.h>
-
-#include "node/control/i18n/title.h"
+#include "node/control/render/entry_paths.h"
 #include "node/control/rows/machine_columns.h"
-#include "node/control/rows/machine_summary.h"
-#include "node/control/search/csv.h"
-#include "node/control/search/filters.h"
-#include "node/control/search/labels.h"
-#include "node/http/html/page_facts.h"
-#include "node/http/html/search/chips.h"
-#include "node/http/html/search/column_choice.h"
+#include "node/control/search/csv_sheet.h"
 #include "node/http/html/search/hit.h"
-#include "store/search/parse/machine_ranges.h"
 
-struct table {
-    struct fc_html_page *page;
-    const struct fc_query *query;
-    struct fc_machine_summary summary;
-    bool is_shown[FC_MACHINE_CELLS];
-    bool has_marks;
-};
-
-static bool has_order(const struct fc_query *query, const char *name)
+static bool has_badges(const struct fc_page_hit *hit)
 {
-    enum fc_query_sort sort;
-    return fc_query_sort_find(fc_span_str(name), &sort) && sort == fc_query_order(query);
+    const enum fc_verdict verdict = hit->hit->verdict;
+    return hit->warnings != 0 || hit->hit->view != 0 ||
+           (verdict != FC_VERDICT_NONE && verdict != FC_VERDICT_NO_RULE);
 }
 
-/* Appends the start of a cell's tag, which stays open. */
-static void begin_cell(struct fc_html_page *page, const char *tag, unsigned column)
+void fc_machine_table_init(struct fc_machine_table *table, const struct fc_page_search *search)
 {
-    fc_markup(&page->main, nullptr, "<%s class=\"%s%s%s\"", tag, fc_machine_column_name(column),
-              fc_machine_column_is_number(column) ? " figure" : "",
-              fc_machine_column_is_optional(column) ? " added" : "");
-}
-
-/* Completes a heading whose tag is open. A second click reverses the order. */
-static void end_heading(const struct table *table, const char *label, const char *sort)
-{
-    struct fc_html_page *page = table->page;
-    const char *up = sort + (sort[0] == '-'), *next = sort;
-    char down[32];
-    (void)snprintf(down, sizeof down, "-%s", up);
-    if (has_order(table->query, up)) {
-        next = down;
-        fc_markup(&page->main, nullptr, " aria-sort=\"ascending\"");
-    } else if (has_order(table->query, down)) {
-        next = up;
-        fc_markup(&page->main, nullptr, " aria-sort=\"descending\"");
+    bool is_chosen;
+    const char *order = fc_page_search_order(search, &is_chosen);
+    *table = (struct fc_machine_table){.search = search};
+    for (uint32_t i = 0; i < search->listed_count; i++) {
+        const struct fc_page_hit *hit = search->listed[i];
+        fc_machine_summary_add(&table->summary, &hit->rows.rows);
+        table->has_marks |= hit->rows.rows.mark_count > 0 || has_badges(hit);
     }
-    if (next[0])
-        fc_markup(
-            &page->main, nullptr,
-            " scope=\"col\"><a rel=\"nofollow\" href=\"%s/search?%.*s&amp;sort=%s\">%s</a></th>",
-            page->root, FC_SPAN_ARGS(page->link_query), next, label);
-    else
-        fc_markup(&page->main, nullptr, " scope=\"col\">%s</th>", label);
+    for (unsigned i = 0; i < FC_MACHINE_CELLS; i++) {
+        const bool is_sorted_by = strcmp(order + (order[0] == '-'), fc_machine_column_name(i)) == 0;
+        table->is_shown[i] =
+            table->summary.has_cells[i] &&
+            (!fc_machine_column_is_optional(i) || search->view.is_added[i] || is_sorted_by);
+    }
 }
 
-static void put_headings(const struct table *table)
+void fc_machine_table_finish(struct fc_machine_table *table)
 {
-    struct fc_html_page *page = table->page;
-    fc_markup(&page->main, page->words,
-              "<tr><th scope=\"col\" class=\"provider\">{field.provider}</th><th class=\"name\"");
-    end_heading(table, fc_word(page->words, "field.name"), "name");
+    fc_machine_summary_finish(&table->summary);
+}
+
+/* -- on the page ------------------------------------------------------------------------------- */
+
+static const char *class_of(struct fc_html_page *page, unsigned column)
+{
+    return fc_page_format(page, "%s%s%s", fc_machine_column_name(column),
+                          fc_machine_column_is_number(column) ? " figure" : "",
+                          fc_machine_column_is_optional(column) ? " added" : "");
+}
+
+/* `first_order` is what the first click asks for. A second click reverses it. */
+static void put_heading(const struct fc_page_search *search, const char *classes, const char *label,
+                        const char *first_order)
+{
+    struct fc_html_page *page = search->page;
+    bool is_chosen;
+    const char *current = fc_page_search_order(search, &is_chosen), *next = first_order;
+    const char *up = first_order + (first_order[0] == '-'), *down = fc_page_format(page, "-%s", up);
+    fc_page_put(page, "<th scope=\"col\" class=\"%s\"", classes);
+    if (strcmp(current, up) == 0) {
+        next = down;
+        fc_page_put(page, " aria-sort=\"ascending\"");
+    } else if (strcmp(current, down) == 0) {
+        next = up;
+        fc_page_put(page, " aria-sort=\"descending\"");
+    }
+    fc_page_put(page,
+                "><a id=\"sort-%s\" rel=\"nofollow\" data-swap href=\"%s&amp;sort=%s\">%s</a></th>",
+                up, search->own_address, next, label);
+}
+
+static void put_headings(const struct fc_machine_table *table)
+{
+    const struct fc_page_search *search = table->search;
+    struct fc_html_page *page = search->page;
+    put_heading(search, "provider", fc_word(page->words, "field.provider"), "provider");
+    put_heading(search, "name", fc_word(page->words, "field.name"), "name");
     for (unsigned i = 0; i < FC_MACHINE_CELLS; i++) {
-        if (!table->is_shown[i])
-            continue;
-        begin_cell(page, "th", i);
-        end_heading(table, fc_machine_column_label(i, page->words), fc_machine_column_sort(i));
+        const char *order = fc_machine_column_sort(i);
+        if (table->is_shown[i])
+            put_heading(search, class_of(page, i),
+                        fc_table_view_label(&search->view, i, page->words),
+                        order[0] ? order : fc_machine_column_name(i));
     }
     if (table->has_marks)
-        fc_markup(&page->main, page->words,
-                  "<th scope=\"col\" class=\"marks\">{machines.marks}</th>");
-    fc_markup(&page->main, nullptr, "</tr>");
+        fc_page_put(page, "<th scope=\"col\" class=\"marks\">{machines.marks}</th>");
+    fc_page_put(
+        page,
+        "<th scope=\"col\" class=\"choose\"><span class=\"unseen\">{compare.button}</span></th>");
 }
 
-static void put_cell(struct fc_html_page *page, unsigned column, const struct fc_row_item *cell)
+static void put_cell(const struct fc_page_search *search, unsigned column,
+                     const struct fc_row_item *cell)
 {
-    begin_cell(page, "td", column);
-    fc_markup(&page->main, nullptr, " data-label=\"%s\"",
-              fc_machine_column_label(column, page->words));
+    struct fc_html_page *page = search->page;
+    fc_page_put(page, "<td class=\"%s\" data-label=\"%s\"", class_of(page, column),
+                fc_table_view_label(&search->view, column, page->words));
     if (cell->brief && cell->text && cell->note)
-        fc_markup(&page->main, nullptr, " title=\"%s · %s\"", cell->text, cell->note);
+        fc_page_put(page, " title=\"%s · %s\"", cell->text, cell->note);
     else if (cell->brief && cell->text)
-        fc_markup(&page->main, nullptr, " title=\"%s\"", cell->text);
-    fc_markup(&page->main, nullptr, ">%s</td>", fc_machine_cell_text(cell));
+        fc_page_put(page, " title=\"%s\"", cell->text);
+    fc_page_put(page, ">%s</td>", fc_machine_cell_text(cell));
 }
 
-static void put_mark(struct fc_html_page *page, const struct fc_row_item *mark)
+static void put_line(const struct fc_machine_table *table, const struct fc_page_hit *listed)
 {
-    if (mark->standing != FC_ROW_NO_STANDING)
-        fc_page_certificate(page, mark);
-    else if (mark->warning)
-        fc_markup(&page->main, nullptr, "<li class=\"badge warn\">%s</li>", mark->warning);
-    else if (mark->note)
-        fc_markup(&page->main, nullptr,
-                  "<li class=\"badge\" title=\"%s\">%s<span class=\"unseen\">: %s</span></li>",
-                  mark->note, mark->text, mark->note);
-    else
-        fc_markup(&page->main, nullptr, "<li class=\"badge\">%s</li>", mark->text);
-}
-
-static bool has_badges(const struct fc_query_hit *hit, uint32_t warnings)
-{
-    const bool has_verdict = hit->verdict != FC_VERDICT_NONE && hit->verdict != FC_VERDICT_NO_RULE;
-    return warnings != 0 || hit->view != 0 || has_verdict;
-}
-
-static void put_marks(struct fc_html_page *page, const struct fc_query_hit *hit,
-                      const struct fc_fact_rows *rows, uint32_t warnings)
-{
-    fc_markup(&page->main, nullptr, "<td class=\"marks\">");
-    fc_page_hit_badges(page, hit, warnings);
-    if (rows->mark_count > 0) {
-        fc_markup(&page->main, nullptr, "<ul class=\"certificates\">");
-        for (uint32_t i = 0; i < rows->mark_count; i++)
-            put_mark(page, &rows->marks[i]);
-        fc_markup(&page->main, nullptr, "</ul>");
-    }
-    fc_markup(&page->main, nullptr, "</td>");
-}
-
-static void put_line(const struct table *table, const struct fc_query_hit *hit,
-                     const struct fc_hit_rows *rows, uint32_t warnings)
-{
-    struct fc_html_page *page = table->page;
-    struct fc_buf numbers = {};
-    const struct fc_span provider = fc_title_provider(hit->provider, hit->member);
-    fc_markup(&page->main, nullptr,
-              "<tr><td class=\"provider\" title=\"%.*s\"><bdi>%.*s</bdi></td>"
-              "<th scope=\"row\" class=\"name\" title=\"%.*s\">",
-              FC_SPAN_ARGS(provider), FC_SPAN_ARGS(provider), FC_SPAN_ARGS(hit->name.text));
+    struct fc_html_page *page = table->search->page;
+    const struct fc_query_hit *hit = listed->hit;
+    const struct fc_span provider = fc_hit_offered_by(hit);
+    const char *title = fc_page_hit_title(page, hit);
+    fc_page_put(page,
+                "<td class=\"provider\" title=\"%.*s\"><bdi>%.*s</bdi></td>"
+                "<th scope=\"row\" class=\"name\" title=\"%s\">",
+                FC_SPAN_ARGS(provider), FC_SPAN_ARGS(provider), title);
     fc_page_hit_link(page, hit);
-    fc_machine_summary_numbers(&table->summary, &rows->rows, &numbers);
-    if (numbers.len > 0)
-        fc_markup(&page->main, nullptr, " <sup>%.*s</sup>", FC_SPAN_ARGS(numbers));
-    fc_page_hit_more(page, hit, rows);
-    fc_markup(&page->main, nullptr, "</th>");
+    fc_page_footnote_numbers(page, &table->summary, &listed->rows.rows);
+    fc_page_hit_more(table->search, listed);
+    fc_page_put(page, "</th>");
     for (unsigned i = 0; i < FC_MACHINE_CELLS; i++)
         if (table->is_shown[i])
-            put_cell(page, i, &rows->rows.cells[i]);
-    if (table->has_marks)
-        put_marks(page, hit, &rows->rows, warnings);
-    fc_markup(&page->main, nullptr, "</tr>\n");
-    page->main.failed |= numbers.failed;
-    fc_buf_finish(&numbers);
+            put_cell(table->search, i, &listed->rows.rows.cells[i]);
+    if (table->has_marks) {
+        fc_page_put(page, "<td class=\"marks\">");
+        fc_page_hit_badges(page, listed);
+        fc_page_marks(page, listed->rows.rows.marks, listed->rows.rows.mark_count);
+        fc_page_put(page, "</td>");
+    }
+    fc_page_put(page, "<td class=\"choose\">");
+    fc_page_compare_box(page, &hit->participant, &hit->key_hash, title, hit->view != 0);
+    fc_page_put(page, "</td>");
 }
 
-static void put_footnotes(struct fc_html_page *page, const struct fc_machine_summary *summary)
+void fc_page_machine_table(const struct fc_machine_table *table)
 {
-    struct fc_buf shared = {};
-    fc_machine_summary_shared(summary, page->words, &shared);
-    if (shared.len > 0)
-        fc_markup(&page->main, nullptr, "<p class=\"small muted footnote\">%.*s</p>\n",
-                  FC_SPAN_ARGS(shared));
-    page->main.failed |= shared.failed;
-    fc_buf_finish(&shared);
-    if (!fc_machine_summary_footnote(summary, 1))
-        return;
-    fc_markup(&page->main, nullptr, "<ol class=\"small muted footnote\">");
-    const char *text;
-    for (unsigned number = 1; (text = fc_machine_summary_footnote(summary, number)); number++)
-        fc_markup(&page->main, nullptr, "<li>%s</li>", text);
-    fc_markup(&page->main, nullptr, "</ol>\n");
+    const struct fc_page_search *search = table->search;
+    struct fc_html_page *page = search->page;
+    fc_page_put(page,
+                "<div class=\"scroll\" tabindex=\"0\" role=\"region\" aria-label=\"{filter.size}\">"
+                "<table class=\"machines\"><thead><tr>");
+    put_headings(table);
+    fc_page_put(page, "</tr></thead><tbody>\n");
+    for (uint32_t i = 0; i < search->listed_count; i++) {
+        fc_page_put(page, "<tr");
+        fc_page_row_anchor(search, i);
+        fc_page_put(page, ">");
+        put_line(table, search->listed[i]);
+        fc_page_put(page, "</tr>\n");
+    }
+    fc_page_put(page, "</tbody></table></div>\n");
+    fc_page_footnotes(page, &table->summary);
 }
 
-/* The form offers the columns for which the table has values. */
-static void put_column_choice(struct fc_html_page *page, const struct fc_machine_summary *summary)
+/* -- as a file --------------------------------------------------------------------------------- */
+
+static bool is_cost(unsigned column)
 {
-    fc_markup(&page->main, page->words,
-              "<details class=\"column-choice\"><summary>{machines.columns}</summary>"
-              "<form action=\"%s/search\">",
-              page->root);
-    fc_page_search_hidden_fields(page, 0);
+    return column == FC_MACHINE_MONTHLY || column == FC_MACHINE_PER_VCPU ||
+           column == FC_MACHINE_PER_GB;
+}
+
+/* Returns FC_ATTRIBUTES unless the column is that of a quantity. */
+static enum fc_attribute quantity_of(unsigned column)
+{
+    if (!fc_machine_column_is_number(column))
+        return FC_ATTRIBUTES;
+    return fc_attribute_named(fc_span_str(fc_machine_column_name(column)));
+}
+
+/* Whether a cost is not in the page's currency, because the node has no rate for it. */
+static bool has_other_currency(const struct fc_page_search *search)
+{
+    for (uint32_t i = 0; i < search->listed_count; i++) {
+        const char *currency = search->listed[i]->rows.rows.cells[FC_MACHINE_MONTHLY].currency;
+        if (currency && currency[0] && strcmp(currency, search->page->currency) != 0)
+            return true;
+    }
+    return false;
+}
+
+static void put_csv_headings(const struct fc_machine_table *table, struct fc_csv_sheet *sheet,
+                             bool has_currency_column)
+{
+    const struct fc_html_page *page = table->search->page;
+    fc_csv_sheet_text(sheet, fc_word(page->words, "field.provider"));
+    fc_csv_sheet_text(sheet, fc_word(page->words, "field.name"));
     for (unsigned i = 0; i < FC_MACHINE_CELLS; i++) {
-        const bool is_added = fc_page_has_added_column(page, i);
-        if (is_added || (fc_machine_column_is_optional(i) && summary->has_cells[i]))
-            fc_markup(&page->main, nullptr,
-                      "<label><input type=\"checkbox\" name=\"column\" value=\"%s\"%s> %s</label> ",
-                      fc_machine_column_name(i), is_added ? " checked" : "",
-                      fc_machine_column_label(i, page->words));
+        const char *unit = "";
+        if (is_cost(i) && !has_currency_column)
+            unit = page->currency;
+        else if (quantity_of(i) < FC_ATTRIBUTES)
+            unit = fc_attribute_unit_symbol(quantity_of(i));
+        if (table->is_shown[i])
+            fc_csv_sheet_heading(sheet, fc_table_view_label(&table->search->view, i, page->words),
+                                 unit);
     }
-    fc_markup(&page->main, page->words,
-              "<button class=\"button small\">{filter.apply}</button></form></details>\n");
+    if (has_currency_column)
+        fc_csv_sheet_text(sheet, fc_word(page->words, "property.priceCurrency"));
+    if (table->has_marks || table->summary.remarks.len > 0)
+        fc_csv_sheet_text(sheet, fc_word(page->words, "machines.marks"));
+    fc_csv_sheet_text(sheet, fc_word(page->words, "export.address"));
+    fc_csv_sheet_end_row(sheet);
 }
 
-static void put_csv_link(struct fc_html_page *page, const struct fc_query_result *result)
+/* An offer with flavours has a range, which stays text. */
+static void put_csv_cell(const struct fc_table_view *view, const struct fc_hit_rows *rows,
+                         unsigned column, struct fc_csv_sheet *sheet)
 {
-    struct fc_buf address = {}, limit = {};
-    char count[16];
-    fc_buf_put(&address, fc_buf_span(&page->feed_query));
-    if (page->sort.len > 0)
-        fc_search_query_string_add(&address, "sort", page->sort);
-    fc_search_query_string_add(&address, "lang", fc_span_str(fc_words_language(page->words)));
-    (void)snprintf(count, sizeof count, "%d", FC_SEARCH_CSV_ROWS_MAX);
-    if (result->total > FC_SEARCH_CSV_ROWS_MAX)
-        fc_search_label_message(page->words, "export.cut", fc_span_str(count), &limit);
-    fc_markup(&page->main, page->words,
-              "<p class=\"row taking\"><a class=\"button quiet small\" rel=\"nofollow\" download "
-              "href=\"%s/search.csv?%.*s\">{export.csv}</a> <span class=\"small "
-              "muted\">%.*s</span></p>\n",
-              page->root, FC_SPAN_ARGS(address), FC_SPAN_ARGS(limit));
-    page->main.failed |= address.failed || limit.failed;
-    fc_buf_finish(&limit);
-    fc_buf_finish(&address);
+    const struct fc_row_item *cell = &rows->rows.cells[column];
+    const struct fc_attribute_values *values = rows->document.about.attributes;
+    const enum fc_attribute quantity = quantity_of(column);
+    if (cell->currency)
+        fc_csv_sheet_number(sheet, cell->amount, view->is_hourly ? 4 : 2);
+    else if (quantity < FC_ATTRIBUTES && values && values->of[quantity].is_known)
+        fc_csv_sheet_attribute(sheet, values, quantity);
+    else
+        fc_csv_sheet_text(sheet, fc_machine_cell_text(cell));
 }
 
-void fc_page_machines(struct fc_html_page *page, const struct fc_query *query,
-                      const struct fc_query_result *result, const struct fc_hit_rows *rows,
-                      const struct fc_hit_check *checks)
+static void put_csv_line(const struct fc_machine_table *table, const struct fc_page_hit *listed,
+                         struct fc_csv_sheet *sheet, bool has_currency_column)
 {
-    struct table table = {.page = page, .query = query};
-    for (uint32_t i = 0; i < result->hit_count; i++) {
-        fc_machine_summary_add(&table.summary, &rows[i].rows);
-        if (rows[i].rows.mark_count > 0 || has_badges(&result->hits[i], checks[i].warnings))
-            table.has_marks = true;
-    }
+    struct fc_html_page *page = table->search->page;
+    const struct fc_query_hit *hit = listed->hit;
+    char path[FC_API_PAGE_PATH_BYTES];
+    fc_csv_sheet_text(sheet, fc_page_copy(page, fc_hit_offered_by(hit)));
+    fc_csv_sheet_text(sheet, fc_page_hit_title(page, hit));
     for (unsigned i = 0; i < FC_MACHINE_CELLS; i++)
-        table.is_shown[i] = table.summary.has_cells[i] && (!fc_machine_column_is_optional(i) ||
-                                                           fc_page_has_added_column(page, i));
+        if (table->is_shown[i])
+            put_csv_cell(&table->search->view, &listed->rows, i, sheet);
+    if (has_currency_column)
+        fc_csv_sheet_text(sheet, listed->rows.rows.cells[FC_MACHINE_MONTHLY].currency);
+    if (hit->verdict != FC_VERDICT_NONE && hit->verdict != FC_VERDICT_NO_RULE)
+        fc_csv_sheet_add(sheet, fc_page_word(page, "verdict", fc_verdict_name(hit->verdict)));
+    if (table->has_marks || table->summary.remarks.len > 0)
+        fc_csv_sheet_marks(sheet, &listed->rows.rows, listed->warnings, hit->view != 0);
+    fc_csv_sheet_text(sheet,
+                      fc_page_format(page, "%s%s", page->catalogue,
+                                     fc_api_page_path(&hit->participant, &hit->key_hash, path)));
+    fc_csv_sheet_end_row(sheet);
+}
 
-    /* A provider's page is no search that a form could repeat. */
-    if (page->reading)
-        put_column_choice(page, &table.summary);
-    fc_markup(&page->main, page->words,
-              "<div id=\"results\" tabindex=\"0\" class=\"scroll\" role=\"region\" "
-              "aria-label=\"{search.results}\"><table class=\"machines\"><thead>");
-    put_headings(&table);
-    fc_markup(&page->main, nullptr, "</thead><tbody>\n");
-    for (uint32_t i = 0; i < result->hit_count; i++)
-        put_line(&table, &result->hits[i], &rows[i], checks[i].warnings);
-    fc_markup(&page->main, nullptr, "</tbody></table></div>\n");
-    put_footnotes(page, &table.summary);
-    put_csv_link(page, result);
-    page->main.failed |= table.summary.remarks.failed;
-    fc_machine_summary_finish(&table.summary);
+enum fc_err fc_machine_table_csv(const struct fc_machine_table *table, struct fc_buf *out)
+{
+    const struct fc_page_search *search = table->search;
+    const bool has_currency_column = has_other_currency(search);
+    struct fc_csv_sheet sheet;
+    fc_csv_sheet_init(&sheet, search->page->words);
+    put_csv_headings(table, &sheet, has_currency_column);
+    for (uint32_t i = 0; i < search->listed_count; i++)
+        put_csv_line(table, search->listed[i], &sheet, has_currency_column);
+    sheet.failed |= search->page->main.failed;
+    const enum fc_err err = fc_csv_sheet_flush(&sheet, out);
+    fc_csv_sheet_finish(&sheet);
+    return err;
 }

@@ -1,414 +1,348 @@
-/* Search page and front page: a search field, and the hits as links. A provider's page is a search
- * too.
- *
- * The page reads a sentence as filters, and its chips, fields and links come from the parts of that
- * reading. Its `feed_query` is empty on the front page. A search fails with
- * FC_E_MISSING while there is no index. */
-#include <inttypes.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
-
-#include "node/control/i18n/title.h"
-#include "node/control/rows/machine_summary.h"
-#include "node/control/rpc/signature.h"
-#include "node/control/search/page_defaults.h"
+/* The search page and the home page, which is that of an empty search. */
+#include "node/control/render/record_text.h"
+#include "node/control/rpc/status_snapshot.h"
 #include "node/http/html/home_sections.h"
-#include "node/http/html/internal.h"
-#include "node/http/html/page_facts.h"
-#include "node/http/html/page_layout.h"
 #include "node/http/html/pages.h"
 #include "node/http/html/search/chips.h"
-#include "node/http/html/search/column_choice.h"
+#include "node/http/html/search/filter_form.h"
 #include "node/http/html/search/filter_groups.h"
-#include "node/http/html/search/hit.h"
-#include "node/http/html/search/machine_table.h"
-#include "node/http/html/search/unjudged.h"
-#include "node/http/html/search_notes.h"
-#include "node/http/server/request_options.h"
+#include "node/http/html/search/notes.h"
+#include "node/http/html/search/results.h"
+#include "node/http/html/search/value_label.h"
 #include "node/http/server/views.h"
-#include "node/state/restricted/readable.h"
-#include "store/search/read/query_result.h"
-#include "store/util/append.h"
-#include "store/util/url.h"
 
-/* Appends the heading and the search box. The filters have a form of their own, so that those of
- * the last search cannot override a new sentence. */
-static void put_search_box(struct fc_html_page *page, struct fc_span text)
+/* -- the search box ---------------------------------------------------------------------------- */
+
+static bool has_typed_filter(const struct fc_search_parts *parts)
 {
-    fc_markup(&page->main, page->words,
-              "<h1>{search.title}</h1>\n<p class=\"lead\">{search.lead}</p>\n"
-              "<form role=\"search\" action=\"%s/search\" class=\"row\">"
-              "<label for=\"plain-query\" class=\"unseen\">{search.label}</label>"
-              "<input class=\"field\" type=\"search\" id=\"plain-query\" name=\"q\" value=\"%.*s\" "
-              "placeholder=\"{search.placeholder}\"> "
-              "<button class=\"button\">{nav.search}</button>\n",
-              page->root, FC_SPAN_ARGS(text));
-    struct fc_span currency;
-    if (fc_http_query(page->call, "currency", &currency) && currency.len > 0)
-        fc_markup(&page->main, nullptr, "<input type=\"hidden\" name=\"currency\" value=\"%.*s\">",
-                  FC_SPAN_ARGS(currency));
-    fc_page_columns_hidden_fields(page);
-    fc_markup(&page->main, page->words, "<a href=\"%s/help\">{search.help}</a></form>\n",
-              page->root);
+    for (size_t i = 0; i < parts->count; i++)
+        if (parts->items[i].kind == FC_SEARCH_FILTER && !parts->items[i].is_parameter)
+            return true;
+    return parts->is_sentence;
 }
 
-/* Uses the names of the first hits as the page's description. */
-static void summarise_hits(struct fc_html_page *page, const struct fc_query_result *result)
+/* The filters and the order that have come as parameters, as a query string. */
+static const char *chosen_filters(const struct fc_page_search *search)
 {
-    for (uint32_t i = 0; i < result->hit_count && i < 5; i++) {
-        struct fc_span name = result->hits[i].name.text;
-        if (i > 0)
-            fc_buf_text(&page->summary, " · ");
-        fc_buf_append(&page->summary, name.data, name.len);
-    }
+    const struct fc_search_parts *parts = &search->reading->parts;
+    struct fc_buf chosen = {};
+    for (const struct fc_search_part *part = parts->items; part < parts->items + parts->count;
+         part++)
+        if (part->is_parameter && (part->kind == FC_SEARCH_FILTER || part->kind == FC_SEARCH_ORDER))
+            fc_buf_format(&chosen, "%s%.*s", chosen.len > 0 ? "&" : "",
+                          FC_SPAN_ARGS(part->parameter));
+    return fc_page_take(search->page, &chosen);
 }
 
-/* Appends the hits as a table if most of them are machines, and otherwise as cards. */
-static void put_hits(struct fc_html_page *page, const struct fc_readable *readable,
-                     const struct fc_query *query, const struct fc_query_result *result,
-                     const struct fc_hit_check *checks)
+/* The box sends the filters of the previous search as "within". Plain words search within them, but
+ * a sentence is a new question. Returns the query string of the search that is meant. */
+static const char *resolve_within(const struct fc_page_search *search, struct fc_span within)
 {
-    const struct fc_row_reader reader = fc_result_reader(result, fc_page_row_reader(page));
-    struct fc_hit_reading reading = {
-        .readable = readable, .query = query, .reader = &reader, .scope = FC_ROWS_LINE};
-    struct fc_hit_rows *rows = calloc(result->hit_count + 1, sizeof *rows);
-    uint32_t machines = 0;
-    page->main.failed |= !rows;
-    for (uint32_t i = 0; rows && i < result->hit_count; i++) {
-        page->main.failed |= fc_hit_rows_read(&reading, &result->hits[i], &rows[i]) != FC_OK;
-        machines += fc_rows_are_machine(&rows[i].rows);
+    static const char *const names[] = {FC_SEARCH_FILTER_NAMES "sort"};
+    struct fc_search_parameters previous = {};
+    struct fc_buf meant = {};
+    struct fc_span value;
+    fc_buf_text(&meant, fc_page_search_as_typed(search));
+    if (!has_typed_filter(&search->reading->parts))
+        fc_search_parameters_add(&previous, within);
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+        for (size_t k = 0; fc_search_parameter_at(&previous, names[i], k, &value); k++)
+            fc_search_query_string_add(&meant, names[i], value);
+    if (fc_http_query(search->page->call, "lang", &value))
+        fc_search_query_string_add(&meant, "lang", value);
+    fc_search_parameters_finish(&previous);
+    return fc_page_take(search->page, &meant);
+}
+
+static void put_search_box(const struct fc_page_search *search)
+{
+    struct fc_html_page *page = search->page;
+    struct fc_buf kept = {};
+    struct fc_span currency, text = search->text;
+    /* The chips say what a link of the home page asks for. */
+    if (fc_overview_title_of(page->words, text))
+        text.len = 0;
+    if (search->reading && chosen_filters(search)[0])
+        fc_search_query_string_add(&kept, "within", fc_span_str(chosen_filters(search)));
+    if (search->reading && fc_http_query(page->call, "currency", &currency) && currency.len > 0)
+        fc_search_query_string_add(&kept, "currency", currency);
+    fc_table_view_to_query_string(&search->view, &kept);
+    fc_page_put(
+        page,
+        "<form role=\"search\" id=\"searching\" class=\"searching\" action=\"%s/search\" data-swap>"
+        "<label for=\"query\" class=\"unseen\">{search.label}</label><div class=\"box\">" FC_ICON(
+            "search") "<input id=\"query\" type=\"search\" name=\"q\" class=\"field\" "
+                      "autocomplete=\"off\" "
+                      "autocapitalize=\"off\" spellcheck=\"false\" enterkeyhint=\"search\" "
+                      "placeholder=\"{search.placeholder}\" aria-describedby=\"query-help\" "
+                      "value=\"%.*s\">"
+                      "<kbd class=\"needs-script\" aria-hidden=\"true\">/</kbd></div>"
+                      "<p id=\"query-help\" class=\"small muted\"><a "
+                      "href=\"%s/help\">{search.help}</a></p>",
+        page->root, FC_SPAN_ARGS(text), page->root);
+    fc_page_hidden_fields(page, fc_span_str(fc_page_take(page, &kept)));
+    fc_page_put(page, "</form>\n");
+}
+
+/* -- the home page ----------------------------------------------------------------------------- */
+
+static void put_whose_node(struct fc_html_page *page, const struct fc_service *node)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(node->replica);
+    const struct fc_core_status *core = &node->snapshot->core;
+    const struct fc_span name = fc_record_name(ledger, &node->operator_id);
+    if (name.len > 0 && fc_ledger_node_count(ledger) > 0)
+        fc_page_put(page,
+                    "<p class=\"small muted whose-node\"><a href=\"%s/federation\">%s</a></p>",
+                    page->root,
+                    fc_page_message(page, "home.node", "name", fc_page_copy(page, name), "nodes",
+                                    fc_page_number(page, fc_ledger_node_count(ledger)), "linked",
+                                    fc_page_number(page, core->open), "sync",
+                                    fc_page_number(page, core->in_sync_with), nullptr));
+}
+
+/* The EU's data themes stand for the whole. A catalogue without them has its own. */
+static void put_themes(const struct fc_page_search *search)
+{
+    enum { COMMON_ENOUGH = 4 };
+    struct fc_html_page *page = search->page;
+    const struct fc_query_facet themes = fc_filter_group_counts(search->result, FC_FACET_THEME);
+    uint32_t common = 0;
+    for (uint32_t i = 0; i < themes.value_count; i++)
+        common +=
+            fc_search_value_message(page->words, FC_QUERY_THEME, themes.values[i].value) != nullptr;
+    const struct fc_page_block list = fc_page_block_begin(page, "<ul class=\"themes\">");
+    for (const struct fc_query_value *theme = themes.values;
+         theme != themes.values + themes.value_count; theme++) {
+        const char *name = common >= COMMON_ENOUGH
+                               ? fc_search_value_message(page->words, FC_QUERY_THEME, theme->value)
+                               : fc_page_value_label(page, FC_QUERY_THEME, theme);
+        if (name)
+            fc_page_put(page, "<li><a class=\"chip\" href=\"%s/search?theme=%s\">%s</a></li>",
+                        page->root, fc_page_encoded(page, theme->value), name);
     }
-    if (2 * machines > result->hit_count && page->feed_query.len > 0) {
-        fc_page_machines(page, query, result, rows, checks);
+    (void)fc_page_block_end(page, list, "</ul>\n");
+}
+
+static void put_hero(const struct fc_page_search *search)
+{
+    struct fc_html_page *page = search->page;
+    struct fc_snapshot snapshot = {};
+    struct fc_service node;
+    const bool is_empty = fc_page_search_is_empty(search);
+    fc_page_put(page, "<div class=\"hero\" id=\"hero\"><h1>{search.title}</h1>\n");
+    if (is_empty)
+        fc_page_put(page, "<p class=\"lead\">{search.lead}</p>\n");
+    put_search_box(search);
+    if (is_empty && fc_http_recent_snapshot(page->call, &node, &snapshot) == FC_OK)
+        put_whose_node(page, &node);
+    fc_snapshot_finish(&snapshot);
+    fc_page_put(page, "</div>\n");
+    if (search->result && fc_page_search_is_home(search) &&
+        fc_page_home_sections(page, &search->readable))
+        put_themes(search);
+}
+
+/* -- the results ------------------------------------------------------------------------------- */
+
+static const char *count_text(const struct fc_page_search *search)
+{
+    struct fc_html_page *page = search->page;
+    const struct fc_query_result *result = search->result;
+    /* An empty search leaves out supporting documents, which the other pages count. It finds more
+     * for a reader of restricted offers. */
+    if (fc_page_search_is_empty(search)) {
+        const uint64_t held = fc_page_public_entries(search->readable.replica);
+        return fc_page_counted(page, "search.all", held > result->total ? held : result->total,
+                               nullptr);
+    }
+    if (result->total == 0 && result->hit_count > 0)
+        return fc_word(page->words, "search.nearest");
+    if (result->at_most)
+        return fc_page_counted(page, "search.at_most", result->total, nullptr);
+    const bool has_rest = fc_search_parts_find(&search->reading->parts, FC_SEARCH_NOT_APPLIED);
+    return fc_page_counted(page, has_rest ? "part.rest" : "search.found", result->total, nullptr);
+}
+
+static void put_order(struct fc_html_page *page, const char *value, const char *name,
+                      bool is_selected)
+{
+    struct fc_buf label = {};
+    fc_search_label_order(page->words, fc_span_str(name), &label);
+    fc_page_put(page, "<option value=\"%s\"%s>%s</option>", value, is_selected ? " selected" : "",
+                fc_page_take(page, &label));
+}
+
+static void put_sorting(const struct fc_page_search *search)
+{
+    static const char *const offered[] = {"best", "modified", "newest", "oldest",
+                                          "name", "monthly",  nullptr};
+    struct fc_html_page *page = search->page;
+    bool is_chosen;
+    const char *order = fc_page_search_order(search, &is_chosen);
+    fc_page_put(page,
+                "<label class=\"row sorting\"><span class=\"small muted\">{search.sort}</span>"
+                "<select class=\"field\" id=\"sort\" name=\"sort\" form=\"filters\">");
+    for (size_t i = fc_page_search_is_empty(search) ? 1 : 0; offered[i]; i++) {
+        const bool is_selected = strcmp(offered[i], order) == 0;
+        /* An order that nobody has chosen goes on following the filters. */
+        put_order(page, is_selected && !is_chosen ? "" : offered[i], offered[i], is_selected);
+    }
+    if (!fc_span_is_one_of(fc_span_str(order), offered)) /* links and headings ask for the others */
+        put_order(page, order, order, true);
+    fc_page_put(page, "</select></label>\n");
+}
+
+static void put_start_over(struct fc_html_page *page)
+{
+    fc_page_put(page, "<a class=\"button\" href=\"%s/\">{search.start_over}</a></div>\n",
+                page->root);
+}
+
+static void put_nothing(struct fc_page_search *search)
+{
+    struct fc_html_page *page = search->page;
+    if (search->query.cursor.len > 0) {
+        fc_page_empty_begin(page, "search", "search.no_more", nullptr);
+    } else if (fc_page_search_is_empty(search)) {
+        fc_page_empty_begin(page, "search", "search.nothing_held", "search.nothing_held_text");
+        fc_page_put(page, "</div>\n");
+        return;
     } else {
-        fc_markup(&page->main, page->words,
-                  "<ol id=\"results\" tabindex=\"-1\" class=\"results\" "
-                  "aria-label=\"{search.results}\">\n");
-        reading.scope = FC_ROWS_CARD;
-        for (uint32_t i = 0; rows && i < result->hit_count; i++) {
-            page->main.failed |= fc_hit_rows_rebuild(&reading, &result->hits[i], &rows[i]) != FC_OK;
-            fc_page_search_hit(page, &result->hits[i], &rows[i], checks[i].warnings);
-        }
-        fc_markup(&page->main, nullptr, "</ol>\n");
+        fc_page_empty_begin(page, "search", "search.none", "search.none_text");
+        page->main.failed |= fc_search_reading_loosen(search->reading, &search->readable,
+                                                      &search->query, search->result) != FC_OK;
+        fc_page_search_loosenings(search);
     }
-    for (uint32_t i = 0; rows && i < result->hit_count; i++)
-        fc_hit_rows_finish(&rows[i]);
-    free(rows);
-    fc_hit_reading_finish(&reading);
-}
-
-static void put_count(struct fc_html_page *page, const struct fc_query_result *result)
-{
-    char total[32];
-    struct fc_buf text = {};
-    (void)snprintf(total, sizeof total, "%s%" PRIu64, result->at_most ? "≤ " : "", result->total);
-    if (!page->reading || !fc_search_parts_find(&page->reading->parts, FC_SEARCH_NOT_APPLIED)) {
-        fc_markup(&page->main, page->words, "<p class=\"muted\">{search.results}: %s</p>\n", total);
-        return;
-    }
-    /* Only English words this message by number. */
-    const char *key = "part.rest.other";
-    if (fc_word(page->words, "part.rest"))
-        key = "part.rest";
-    else if (result->total == 1)
-        key = "part.rest.one";
-    fc_search_label_message(page->words, key, fc_span_str(total), &text);
-    fc_markup(&page->main, nullptr, "<p class=\"muted\">%.*s</p>\n", FC_SPAN_ARGS(text));
-    page->main.failed |= text.failed;
-    fc_buf_finish(&text);
-}
-
-/* Appends the hits, each with its warnings, and the link to the next page. */
-static void put_result(struct fc_html_page *page, const struct fc_readable *readable,
-                       const struct fc_query *query, const struct fc_query_result *result)
-{
-    struct fc_hit_check checks[FC_QUERY_LIMIT_MAX];
-    if (fc_signature_of_hits(readable->replica, readable->views, result, fc_http_now_ms(page->call),
-                             checks) != FC_OK) {
-        page->main.failed = true;
-        return;
-    }
-
-    page->has_results = true;
-    if (result->hit_count > 0 && result->total > 0)
-        put_count(page, result);
-    put_hits(page, readable, query, result, checks);
-    if (result->caveats & FC_QUERY_SHORT_PAGE)
-        fc_markup(&page->main, page->words, "<p>{search.short_page}</p>\n");
-    else if (result->hit_count == 0 && query->cursor.len > 0)
-        fc_markup(&page->main, page->words, "<p>{search.no_more}</p>\n");
-    else if (result->hit_count == 0)
-        fc_markup(&page->main, page->words, "<p>{search.none}</p>\n");
-
-    if (result->next.len > 0) {
-        struct fc_buf cursor = {};
-        struct fc_span sort, search = fc_buf_span(&page->feed_query);
-        /* The sentence stays as it was typed, so that the next page says what is not applied. */
-        if (page->reading) {
-            search = fc_buf_span(&page->path);
-            (void)fc_span_take(&search, '?');
-        }
-        if (fc_http_query(page->call, "sort", &sort) && sort.len > 0)
-            fc_search_query_string_add(&cursor, "sort", sort);
-        fc_page_columns_query_string(page, &cursor);
-        fc_search_query_string_add(&cursor, "cursor", result->next);
-        fc_markup(&page->main, page->words,
-                  "<p><a class=\"button\" rel=\"next\" href=\"%s/search?%.*s%s%.*s\">"
-                  "{plain.next}</a></p>\n",
-                  page->root, FC_SPAN_ARGS(search), search.len ? "&" : "", FC_SPAN_ARGS(cursor));
-        fc_buf_finish(&cursor);
-    }
-}
-
-static void set_language_and_currency(struct fc_html_page *page, struct fc_query *query)
-{
-    const bool has_currency = query->currency != 0;
-    fc_search_page_defaults(query, page->languages);
-    page->currency = fc_currency_of_rank(query->currency);
-    /* Without a budget, the currency does not change what a feed finds. */
-    if (!has_currency && fc_query_has_field(query, FC_QUERY_MONTHLY))
-        page->feed_currency = page->currency;
-}
-
-void fc_page_query_defaults(struct fc_html_page *page, struct fc_query *query)
-{
-    set_language_and_currency(page, query);
-    query->together = true;        /* merge copies of a dataset into one hit */
-    query->hide_supporting = true; /* leave out addresses, prices, labels and the like */
-}
-
-/* The status is not 503, which proxies may replace with their own page. */
-static void put_index_progress(struct fc_html_page *page, const struct fc_readable *readable)
-{
-    fc_markup(&page->main, page->words, "<h2>{fault.INDEX.title}</h2>\n");
-    fc_page_index_progress(page, readable->replica);
-}
-
-/* Links keep an order that was asked for, but not one that follows from the filters. */
-static void set_links(struct fc_html_page *page)
-{
-    const struct fc_search_part *order =
-        fc_search_parts_find(&page->reading->parts, FC_SEARCH_ORDER);
-    const struct fc_search_change change = {.removed_kinds = 1U << FC_SEARCH_ORDER};
-    fc_page_search_query_string(page, change, &page->link_query);
-    if (order && !order->is_implied)
-        page->sort = fc_span_from(fc_buf_span(&order->query), strlen("sort:"));
-}
-
-/* Runs the query, and appends the filters and the result. */
-static void search_and_render(struct fc_html_page *page, const struct fc_readable *readable,
-                              struct fc_query *query, struct fc_search_reading *reading)
-{
-    struct fc_query_result *result = nullptr;
-    struct fc_span sort;
-    bool is_first_page = !fc_http_query(page->call, "cursor", &query->cursor);
-    fc_page_query_defaults(page, query);
-    query->collapse = FC_COLLAPSE_AUTO;
-    query->facets = FC_FORM_FACETS | 1U << FC_FACET_KIND;
-    query->attributes = FC_ATTRIBUTES_ALL;
-    if (page->feed_query.len == 0) { /* the front page: no text and no filters */
-        query->sort = FC_QUERY_NEWEST;
-        query->facets |= 1u << FC_FACET_THEME;
-    }
-    if (fc_http_query(page->call, "sort", &sort))
-        (void)fc_query_sort_find(sort, &query->sort); /* the form sends none for the default */
-
-    enum fc_err err = fc_readable_search(readable, query, &result);
-    if (err != FC_OK && !is_first_page) { /* the index was rebuilt: restart at the first page */
-        query->cursor = fc_span(nullptr, 0);
-        err = fc_readable_search(readable, query, &result);
-    }
-
-    if (err == FC_OK)
-        err = fc_search_reading_loosen(reading, readable, query, result);
-    fc_search_parts_set_order(&reading->parts, query);
-    set_links(page);
-
-    if (err == FC_OK && page->feed_query.len == 0) {
-        const struct fc_query_facet themes = fc_filter_group_counts(result, FC_FACET_THEME);
-        fc_page_home_sections(page, readable, &themes);
-    }
-    fc_page_filter_form(page, result);
-    if (err == FC_OK) {
-        fc_page_search_chips(page, result);
-        fc_page_verdict_note(page, result);
-        fc_page_attestation_notes(page, result);
-        if (page->feed_query.len > 0)
-            fc_page_unjudged(page, query, result);
-        put_result(page, readable, query, result);
-        fc_page_search_loosenings(page, result);
-        fc_page_search_notes(page, query, result);
-    } else if (err == FC_E_MISSING) {
-        put_index_progress(page, readable);
-    }
-    if (err == FC_OK && page->feed_query.len > 0)
-        summarise_hits(page, result);
-    fc_query_result_destroy(result);
-}
-
-bool fc_search_params_read(const struct fc_http_call *call, struct fc_query *query,
-                           struct fc_search_filters *filters)
-{
-    struct fc_span text;
-    struct fc_query_fault error;
-    query->now_ms = fc_http_now_ms(call);
-    if (fc_http_query(call, "q", &text) && text.len > 0) {
-        fc_search_query_string_add(filters->address, "q", text);
-        if (fc_query_parse(query, text, &error) != FC_OK) {
-            snprintf(filters->fault, sizeof filters->fault, "\"q\": %s.", error.text);
-            return false;
-        }
-    }
-    return fc_request_filters(call, query, filters);
-}
-
-static void put_invalid(struct fc_html_page *page, const char *fault)
-{
-    page->has_feed = false;
-    fc_page_filter_form(page, nullptr);
-    fc_markup(&page->main, page->words, "<h2>{search.unclear}</h2>\n<p lang=\"en\">%s</p>\n",
-              fault);
+    put_start_over(page);
 }
 
 /* The feeds get the reading's query, so that better word tables never change what they find. */
-static void render_reading(struct fc_html_page *page, const struct fc_readable *readable,
-                           struct fc_search_reading *reading)
+static void put_feed(const struct fc_page_search *search)
 {
-    struct fc_query query;
-    struct fc_search_filters filters = {.from_form = true, .address = &page->feed_query};
-    fc_query_init(&query);
-    query.now_ms = fc_http_now_ms(page->call);
-    fc_buf_clear(&page->feed_query);
-    if (reading->query.len > 0)
-        fc_search_query_string_add(&page->feed_query, "q", reading->query);
-    page->reading = reading;
-    if (fc_query_parse(&query, reading->query, nullptr) == FC_OK &&
-        fc_request_filters(page->call, &query, &filters))
-        search_and_render(page, readable, &query, reading);
-    else
-        put_invalid(page, filters.fault);
-    page->reading = nullptr;
+    struct fc_html_page *page = search->page;
+    if (search->reading->query.len > 0)
+        fc_search_query_string_add(&page->feed_query, "q", search->reading->query);
+    if (search->filters[0])
+        fc_buf_format(&page->feed_query, "%s%s", page->feed_query.len > 0 ? "&" : "",
+                      search->filters);
+    /* A feed converts only when it is asked to, which matters only for a budget. */
+    if (!fc_search_parts_find(&search->reading->parts, FC_SEARCH_CURRENCY) &&
+        fc_query_has_field(&search->query, FC_QUERY_MONTHLY))
+        fc_search_query_string_add(&page->feed_query, "currency", fc_span_str(page->currency));
+    page->has_feed = true;
+    fc_page_put(page,
+                "<p class=\"small feed\"><a type=\"application/atom+xml\" rel=\"nofollow\" "
+                "href=\"%s/v1/search.atom%s%.*s\">{search.feed}</a></p>\n",
+                page->root, page->feed_query.len > 0 ? "?" : "", FC_SPAN_ARGS(page->feed_query));
 }
 
-/* The search is valid, and `feed_query` has its text and its filters. */
-static void read_and_render(struct fc_html_page *page, const struct fc_readable *readable,
-                            struct fc_span text)
+static void put_found(struct fc_page_search *search)
 {
-    struct fc_search_reading *reading = nullptr;
-    struct fc_buf parameters = {};
-    struct fc_span filters = fc_buf_span(&page->feed_query), sort;
-    if (text.len > 0)
-        (void)fc_span_take(&filters, '&');
-    fc_buf_put(&parameters, filters);
-    if (fc_http_query(page->call, "sort", &sort) &&
-        fc_query_sort_find(sort, &(enum fc_query_sort){}))
-        fc_search_query_string_add(&parameters, "sort", sort);
-    const struct fc_search_request request = {.readable = readable,
-                                              .text = text,
-                                              .query_string = fc_buf_span(&parameters),
-                                              .language = fc_words_language(page->words),
-                                              .now_ms = fc_http_now_ms(page->call),
-                                              .interprets = !page->keeps_words};
-    const enum fc_err err = fc_search_reading_create(&request, &reading);
-    if (err == FC_E_MISSING)
-        put_index_progress(page, readable);
-    else if (err == FC_OK && !parameters.failed)
-        render_reading(page, readable, reading);
+    struct fc_html_page *page = search->page;
+    const bool is_home = fc_page_search_is_home(search);
+    page->has_results = true;
+    fc_page_put(page,
+                "<div class=\"row above\"><p class=\"count\" tabindex=\"-1\" "
+                "data-said><strong>%s</strong></p>",
+                count_text(search));
+    put_sorting(search);
+    if (!is_home)
+        fc_page_result_controls(search, "filters");
+    fc_page_put(page, "<button class=\"button small without-script\" "
+                      "form=\"filters\">{filter.apply}</button></div>\n");
+    fc_page_search_chips(search);
+    fc_page_search_notes(search);
+    fc_page_put(page, "<div id=\"results\" tabindex=\"-1\">");
+    fc_page_results(search, true);
+    if (search->listed_count == 0 && search->result->next.len == 0)
+        put_nothing(search);
+    fc_page_put(page, "</div>\n");
+    if (!is_home)
+        fc_page_more_results(search);
+    else if (search->result->total > search->listed_count)
+        fc_page_put(
+            page,
+            "<div class=\"more\"><a class=\"button\" data-swap href=\"%s/search?sort=newest\">"
+            "{search.all_new}</a></div>\n",
+            page->root);
+    fc_page_result_downloads(search);
+    put_feed(search);
+}
+
+/* -- the page ---------------------------------------------------------------------------------- */
+
+static void describe(const struct fc_page_search *search)
+{
+    enum { NAMES_IN_SUMMARY = 5 };
+    struct fc_html_page *page = search->page;
+    const char *section = fc_overview_title_of(page->words, search->text);
+    const bool is_empty = fc_page_search_is_empty(search);
+    if (is_empty)
+        fc_buf_text(&page->path, "/");
     else
+        fc_buf_format(&page->path, "/search?%s", fc_page_search_as_typed(search));
+    if (section || search->text.len == 0)
+        fc_buf_text(&page->title, section ? section : fc_word(page->words, "search.title"));
+    else
+        fc_buf_put(&page->title, search->text);
+    for (uint32_t i = 0; !is_empty && i < search->listed_count && i < NAMES_IN_SUMMARY; i++)
+        fc_buf_format(&page->summary, "%s%.*s", i > 0 ? " · " : "",
+                      FC_SPAN_ARGS(search->listed[i]->hit->name.text));
+    if (page->summary.len == 0)
+        fc_buf_text(&page->summary, fc_word(page->words, "search.lead"));
+    page->noindex = !fc_page_search_is_home(search);
+    page->is_translated = is_empty;
+    page->section = "/";
+    page->classes = is_empty ? "search" : "search asked";
+}
+
+/* While there is no index, the status is not 503, which proxies may replace with their own page. */
+static void put_page(struct fc_page_search *search, enum fc_err err)
+{
+    struct fc_html_page *page = search->page;
+    describe(search);
+    put_hero(search);
+    fc_page_put(page, "<div class=\"columns\" id=\"columns-of-page\">\n");
+    fc_page_filter_form(search);
+    fc_page_put(page, "<section id=\"found\" aria-label=\"{search.results}\">\n");
+    if (err == FC_OK) {
+        put_found(search);
+    } else if (search->fault[0]) {
+        fc_page_empty_begin(page, "info", "search.unclear", "search.unclear_text");
+        fc_page_put(page, "<p class=\"small\" lang=\"en\">%s</p>", search->fault);
+        put_start_over(page);
+    } else if (err == FC_E_MISSING) {
+        fc_page_index_progress(page, search->readable.replica);
+    } else {
         page->main.failed = true;
-    fc_search_reading_destroy(reading);
-    fc_buf_finish(&parameters);
+    }
+    fc_page_put(page, "</section></div>\n");
 }
 
 void fc_page_search(struct fc_http_call *call)
 {
     struct fc_html_page page;
-    struct fc_query query;
-    struct fc_span text = fc_span_str(""), cursor, flag;
-    bool interprets = true;
     struct fc_readable readable;
+    struct fc_page_search search;
+    struct fc_span within;
     if (!fc_http_readable(call, &readable))
         return;
     fc_page_begin(call, &page);
-    fc_query_init(&query);
-    /* Reading the parameters also writes them, as a query string, to `page.feed_query`. */
-    struct fc_search_filters filters = {.from_form = true, .address = &page.feed_query};
-    bool is_valid = fc_search_params_read(call, &query, &filters);
-    bool has_query = page.feed_query.len > 0;
-    (void)fc_http_query(call, "q", &text);
-    if (text.len > 0 && fc_http_query(call, "interpret", &flag))
-        (void)fc_http_parse_bool(flag, &interprets);
-    page.keeps_words = !interprets;
-
-    fc_buf_text(&page.path, has_query ? "/search?" : "/");
-    fc_buf_append(&page.path, page.feed_query.data, page.feed_query.len);
-    if (page.keeps_words)
-        fc_buf_text(&page.path, "&interpret=false");
-    if (text.len > 0)
-        fc_buf_append(&page.title, text.data, text.len);
-    else
-        fc_buf_text(&page.title, fc_word(page.words, "search.title"));
-    page.has_feed = is_valid;
-    page.noindex = has_query || fc_http_query(call, "cursor", &cursor);
-    page.is_translated = !has_query;
-
-    put_search_box(&page, text);
-    if (is_valid)
-        read_and_render(&page, &readable, text);
-    else
-        put_invalid(&page, filters.fault);
-    if (page.summary.len == 0)
-        fc_buf_text(&page.summary, fc_word(page.words, "search.lead"));
-    fc_page_reply(&page, 200);
-}
-
-/* "/provider?id=<IRI or name>": the provider's offers. */
-void fc_page_provider(struct fc_http_call *call)
-{
-    struct fc_html_page page;
-    struct fc_query query;
-    struct fc_query_result *result = nullptr;
-    struct fc_span id = fc_span(nullptr, 0);
-    struct fc_readable readable;
-    if (!fc_http_readable(call, &readable))
-        return;
-    fc_page_begin(call, &page);
-    fc_query_init(&query);
-    query.currency = fc_request_currency(call, FC_EURO_RANK);
-    set_language_and_currency(&page, &query);
-    /* Build a query with one clause (fc_query_choice), whose only term is "provider equals
-     * `id`". */
-    bool is_valid = fc_http_query(call, "id", &id) && fc_query_choice(&query) == FC_OK &&
-                    fc_query_term(&query, FC_QUERY_PROVIDER, FC_QUERY_EQUAL, id) == FC_OK;
-    enum fc_err err = FC_E_ARG;
-    if (is_valid)
-        err = fc_readable_search(&readable, &query, &result);
-    if (err == FC_E_MISSING) {
+    enum fc_err err = fc_page_search_read(&search, &page, &readable, fc_http_query_string(call),
+                                          FC_PAGE_SEARCH_TYPED);
+    if (err == FC_OK && fc_http_query(call, "within", &within)) {
+        fc_http_set(call, "Location",
+                    fc_page_format(&page, "/search?%s", resolve_within(&search, within)));
+        fc_http_reply_empty(call, 303);
+        fc_page_search_finish(&search);
         fc_page_finish(&page);
-        fc_page_unavailable(call, readable.replica);
         return;
     }
-    if (err != FC_OK || result->hit_count == 0) {
-        fc_query_result_destroy(result);
-        fc_page_finish(&page);
-        fc_page_not_found(call);
-        return;
-    }
-
-    struct fc_span name = fc_title_provider(result->hits[0].provider,
-                                            fc_span_str(fc_word(page.words, "provider.title")));
-    fc_buf_text(&page.path, "/provider?id=");
-    fc_percent_encode(id, &page.path);
-    fc_buf_text(&page.feed_query, "provider=");
-    fc_percent_encode(id, &page.feed_query);
-    fc_buf_put(&page.link_query, fc_buf_span(&page.feed_query));
-    fc_buf_append(&page.title, name.data, name.len);
-    page.has_feed = true;
-    summarise_hits(&page, result);
-    fc_markup(&page.main, nullptr, "<h1><bdi>%.*s</bdi></h1>\n<p class=\"hash muted\">%.*s</p>\n",
-              FC_SPAN_ARGS(name), FC_SPAN_ARGS(id));
-    put_result(&page, &readable, &query, result);
-    fc_query_result_destroy(result);
+    if (err == FC_OK &&
+        fc_search_facets(fc_span_str("all"), &search.query.facets, &search.query.attributes))
+        err = fc_page_search_run(&search);
+    put_page(&search, err);
+    fc_page_search_finish(&search);
     fc_page_reply(&page, 200);
 }

@@ -1,35 +1,39 @@
-/* Routes of the web pages. Some pages need streamed updates or the reader's own files, so the
- * server cannot render them. For those it sends only a heading and a request to enable
- * JavaScript. */
+/* Routes of the web pages. Some pages need streamed updates, the reader's own files or a session.
+ * The server sends their heading, and the place that a script fills. */
 
-#include "node/http/html/page_layout.h"
 #include "node/http/html/pages.h"
-#include "store/util/append.h"
+#include "node/http/html/text.h"
 
-/* Sends a page whose content the browser's script fills in. `title` and `lead` are message keys. */
-static void reply_script_only_page(struct fc_http_call *call, const char *path, const char *title,
-                                   const char *lead)
+static void put_mount(struct fc_html_page *page, const char *name)
 {
-    struct fc_html_page page;
-    fc_page_begin(call, &page);
-    fc_page_put_heading(&page, path, title, lead);
-    fc_markup(&page.main, page.words, "<noscript><p>{plain.script}</p></noscript>\n");
-    fc_page_reply(&page, 200);
+    fc_page_put(page,
+                "<div class=\"stack\" data-mount=\"%s\"><p "
+                "class=\"without-script\">{plain.script}</p></div>\n",
+                name);
 }
 
 static void get_changes(struct fc_http_call *call)
 {
-    reply_script_only_page(call, "/changes", "changes.title", "changes.lead");
+    struct fc_html_page page;
+    fc_page_begin(call, &page);
+    fc_page_put_heading(&page, "/changes", "changes.title", "changes.lead");
+    fc_page_put(&page, "<p class=\"small muted\">{changes.checking}</p>\n");
+    put_mount(&page, "changes");
+    fc_page_reply(&page, 200);
 }
 
 static void get_check(struct fc_http_call *call)
 {
-    reply_script_only_page(call, "/check", "check.title", "check.lead");
-}
-
-static void get_compare(struct fc_http_call *call)
-{
-    reply_script_only_page(call, "/compare", "compare.title", "compare.lead");
+    struct fc_html_page page;
+    fc_page_begin(call, &page);
+    fc_page_describe(&page, "/check", "check.title", "check.lead");
+    fc_page_put(
+        &page,
+        "<div class=\"stack loose narrow-page\"><header class=\"stack\"><h1>{check.title}</h1>"
+        "<p class=\"lead\">{check.lead}</p></header>\n");
+    put_mount(&page, "check");
+    fc_page_put(&page, "</div>\n");
+    fc_page_reply(&page, 200);
 }
 
 /* The same empty frame for everyone; what it shows comes from routes that need a sign-in. */
@@ -38,9 +42,10 @@ static void get_account(struct fc_http_call *call)
     struct fc_html_page page;
     fc_page_begin(call, &page);
     page.noindex = true;
+    page.section = "/account";
     fc_buf_text(&page.title, fc_word(page.words, "nav.account"));
-    fc_markup(&page.main, page.words,
-              "<h1>{nav.account}</h1>\n<noscript><p>{plain.script}</p></noscript>\n");
+    fc_page_put(&page, "<div data-mount=\"account\"><div class=\"stack without-script\">"
+                       "<h1>{nav.account}</h1><p>{plain.script}</p></div></div>\n");
     fc_page_reply(&page, 200);
 }
 
@@ -50,6 +55,9 @@ static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/", fc_page_search, 0, FC_HTTP_VIEWS},
     {FC_HTTP_GET, "/search", fc_page_search, 0, FC_HTTP_VIEWS},
     {FC_HTTP_GET, "/search.csv", fc_page_machine_csv, 0, FC_HTTP_VIEWS},
+    {FC_HTTP_GET, "/search/table.csv", fc_page_table_csv, 0, FC_HTTP_VIEWS},
+    {FC_HTTP_GET, "/search/all.csv", fc_page_export_csv, 0, FC_HTTP_VIEWS},
+    {FC_HTTP_GET, "/search/all.json", fc_page_export_json, 0, FC_HTTP_VIEWS},
     {FC_HTTP_GET, "/entry/{participant}/{key}", fc_page_entry, 0, FC_HTTP_VIEWS},
     {FC_HTTP_GET, "/participants", fc_page_participants, 0, 0},
     {FC_HTTP_GET, "/participants/{participant}", fc_page_participant, 0, 0},
@@ -62,7 +70,8 @@ static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/take-part", fc_page_take_part, 0, 0},
     {FC_HTTP_GET, "/provider", fc_page_provider, 0, FC_HTTP_VIEWS},
     {FC_HTTP_GET, "/logo", fc_page_logo, 0, FC_HTTP_OPEN},
-    {FC_HTTP_GET, "/compare", get_compare, 0, 0},
+    {FC_HTTP_GET, "/compare", fc_page_compare, 0, FC_HTTP_VIEWS},
+    {FC_HTTP_GET, "/compare.csv", fc_page_compare_csv, 0, FC_HTTP_VIEWS},
     /* With the access of /v1/openapi.json. Other paths below /api/ are CKAN's. */
     {FC_HTTP_GET, "/api", fc_page_api, 0, FC_HTTP_MONITORING},
     {FC_HTTP_GET, "/api/tags/{name}", fc_page_api_tag, 0, FC_HTTP_MONITORING},

@@ -7,7 +7,6 @@
 
 #include "node/http/html/entry_times.h"
 #include "node/http/html/pages.h"
-#include "node/http/html/values.h"
 #include "store/util/date.h"
 
 enum {

@@ -5,8 +5,8 @@ import { h, replace } from "../../js/dom.js";
 import { t } from "../../js/i18n.js";
 import { busy, notice } from "../../js/states.js";
 import { adviceOf, isError, subjectOf } from "../../js/verdict_view.js";
-import { previewOf } from "../../js/view_entry.js";
 import { send } from "../session.js";
+import { previewOf } from "./preview.js";
 import { chooseAudience } from "./audience.js";
 import { sendReviewed } from "./holds.js";
 import { lossNotice } from "./labels.js";
@@ -150,7 +150,7 @@ export async function openCredential(page) {
       violations.length > 0 && violationsNotice(violations),
       h("section", { class: "preview stack", "aria-labelledby": "preview" },
         h("h2", { id: "preview", class: "muted" }, t("offers.preview")),
-        previewOf(described, page.standing ?? page.participant, page.signal),
+        previewOf(described),
       ),
       h("p", {},
         h("button", { class: "button main", type: "button", on: { click: guardAction(outcome, () => publish(body)) } },

@@ -10,8 +10,8 @@ import { current, t } from "../../js/i18n.js";
 import { classLabel } from "../../js/labels.js";
 import { notice } from "../../js/states.js";
 import { recommendations } from "../../js/verdict_view.js";
-import { previewOf } from "../../js/view_entry.js";
 import { send } from "../session.js";
+import { previewOf } from "./preview.js";
 import { chooseAudience } from "./audience.js";
 import { emptyEntry, makeCopy, newValue, readDraft } from "./draft.js";
 import { findingsOf } from "./findings.js";
@@ -152,7 +152,7 @@ class Editor {
       signal: page.signal,
     }).catch(() => undefined);
     if (checkNumber === this.checkNumber && described?.description)
-      replace(this.preview, previewOf(described, page.standing ?? page.participant, page.signal));
+      replace(this.preview, previewOf(described));
     const warning = lossNotice(described?.ends_labels);
     if (checkNumber === this.checkNumber && (warning?.textContent ?? "") !== this.losses.textContent)
       replace(this.losses, warning);

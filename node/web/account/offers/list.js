@@ -38,7 +38,7 @@ const DEBOUNCE_MS = 300;
 const NOTICES_MAX = 10;
 
 /** @type {(hit: Hit) => string} */
-const nameOf = (hit) => hit.name?.text || calledBy(hit.kind, undefined, hit.key);
+const nameOf = (hit) => hit.name?.text || calledBy(hit.key);
 
 /**
  * Sets an offer's status, or deletes the offer if no status is given. Throws if it changed since it was listed.

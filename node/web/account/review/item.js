@@ -10,7 +10,7 @@
  * groups a key's digits for reading aloud. */
 import { entryLink, entryPath, get } from "../../js/api.js";
 import { escaped, h, plain } from "../../js/dom.js";
-import { textFor } from "../../js/facts_text.js";
+import { textFor } from "../../js/text_for.js";
 import { bytes, country, date, known, list, rich, t, time } from "../../js/i18n.js";
 import { notice, typed } from "../../js/states.js";
 import { spokenKey } from "../form.js";

@@ -5,7 +5,7 @@
 
 #include <cmocka.h>
 
-#include "node/http/html/schema_org.h"
+#include "node/http/html/entry/schema_org.h"
 #include "store/model/description/document.h"
 
 /* The markup for a description, NUL-terminated. */
