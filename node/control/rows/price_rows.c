@@ -349,8 +349,10 @@ static void add_cost_marks(struct fc_row_builder *builder, const struct fc_month
     if (monthly->plan && fc_price_plan_is_interruptible(monthly->plan))
         fc_row_add_mark(builder,
                         (struct fc_row_item){.text = message(builder, "price.interruptible")});
-    fc_row_add_mark(builder,
-                    (struct fc_row_item){.text = converted->original, .note = converted->rate});
+    const char *original = converted->original;
+    if (original && builder->reader->shows_hourly_costs)
+        original = cost_cell(builder, monthly, &(struct converted){}, 1).text;
+    fc_row_add_mark(builder, (struct fc_row_item){.text = original, .note = converted->rate});
     const char *tax = fc_row_tax_text(builder, monthly->tax);
     if (monthly->tax == FC_TAX_INCLUDED)
         fc_row_add_mark(builder, (struct fc_row_item){.text = tax});

@@ -4,6 +4,9 @@
 #include "store/derived/offers/issuers/identities.h"
 #include "store/model/description/origin.h"
 #include "store/util/ascii.h"
+#include "store/util/text/words.h"
+
+enum { NAME_BYTES = 1024 }; /* more than a certificate has */
 
 bool fc_shown_member_read(struct fc_html_page *page, struct fc_replica *replica,
                           const struct fc_hash *id, struct fc_shown_member *out)
@@ -26,11 +29,25 @@ bool fc_shown_member_read(struct fc_html_page *page, struct fc_replica *replica,
     return true;
 }
 
+/* Folds a name and drops its punctuation, so that "HUB S.A.S." is "Hub SAS". */
+static struct fc_span letters_of(const char *name, char out[NAME_BYTES])
+{
+    const size_t folded = fc_fold(fc_span_str(name), out, NAME_BYTES);
+    size_t len = 0;
+    for (size_t i = 0; i < folded; i++)
+        if (!strchr(" .,-", out[i]))
+            out[len++] = out[i];
+    return fc_span(out, len);
+}
+
 bool fc_shown_member_is(const struct fc_shown_member *member, struct fc_replica *replica,
                         const char *iri, const char *name)
 {
     struct fc_identities identities = {};
     struct fc_origin_marks marks = {};
+    char own[NAME_BYTES], other[NAME_BYTES];
+    if (name && fc_span_eq(letters_of(member->name, own), letters_of(name, other)))
+        return true;
     if (fc_identities_refresh(replica, &identities) == FC_OK)
         fc_identities_signer_marks(&identities, fc_replica_ledger(replica), &member->certificate,
                                    &marks);
