@@ -49,10 +49,12 @@ ask() { # URL FILTER: the ids; the headers are left in a file
         "filter":['"$2"']}' | jq -r '.dataset[]?."@id"'
 }
 catalog=$site/dsp/2025-1/catalog/request
+# Without a filter, the index says which offers have no policy, and they are not read.
+every_id='{"filterExpression":[{"operandLeft":"id","operator":"like","operandRight":"u%"}]}'
 next=$catalog
 pages=0
 while [ -n "$next" ]; do
-    ask "$next" '' >>"$SCRATCH/linked"
+    ask "$next" "$every_id" >>"$SCRATCH/linked"
     next=$(sed -n 's/^Link: <\([^>]*\)>; rel="next".*/\1/p' "$SCRATCH/headers")
     pages=$((pages + 1))
 done
