@@ -65,7 +65,7 @@ test("a reader finds, reads and checks a restricted offer until the token is rev
   assert.match(await plain.locator("body").innerText(), /anna[^]*Zebrafish cluster[^]*Restricted/);
 
   node.run("token", "revoke", "anna");
-  await page.locator("#top a[data-section=search]").click();
+  await page.locator("#top nav a[href$='/']").click();
   await user.waitFor({ state: "detached" });
   await page.goto(address);
   await page.locator("main [role=alert]").waitFor();

@@ -157,7 +157,7 @@ test("the provider uploads a sheet and corrects an offer, and a third node finds
 
   await f.eventually(async () => (await call(third, "/v1/search?q=conforms:yes")).total === 21);
   await provider.goto(`${third.url}/search?q=${encodeURIComponent("rozkład conforms:yes")}`);
-  await provider.locator("main:not(:has([data-served])) .results", { hasText: "Rozkład jazdy autobusów" }).waitFor();
+  await provider.locator("main .results", { hasText: "Rozkład jazdy autobusów" }).waitFor();
   await f.axe(provider, "done-found");
 });
 

@@ -60,9 +60,9 @@ test("the public page links to the sign-in, and loads none of its code", async (
   page.on("request", (request) => requested.push(request.url()));
   await page.goto(node.url);
   await page.locator("#query").waitFor();
-  await page.locator("#top a[data-section=account]").waitFor();
+  await page.locator("#top nav a[href$='/account']").waitFor();
   assert.deepEqual(requested.filter((it) => it.includes("/account/")), []);
-  await page.locator("#top a[data-section=account]").click();
+  await page.locator("#top nav a[href$='/account']").click();
   await page.getByText("Use a token instead").click();
   await page.locator("input[name=token]").fill("fedcat_wrong");
   await page.keyboard.press("Enter");
@@ -196,6 +196,6 @@ test("a private node leads a reader to the sign-in and back, and refuses a user 
   await page.goto(`${base}/account?next=//127.0.0.1:1/`);
   await page.locator(".account-bar nav").waitFor();
   await page.context().clearCookies();
-  await page.locator("#top nav a[data-section=search]").click();
+  await page.locator("#top nav a[href$='/']").click();
   await page.locator("main").getByText("This catalogue is private. Sign in").waitFor();
 });

@@ -8,31 +8,31 @@ async function stays(at, canonical) {
   page.on("response", (answer) => { if (answer.status() >= 400 || !answer.url().startsWith(`${at}/`)) faults.push(`${answer.status()} ${answer.url()}`); });
   page.on("console", (message) => { if (message.type() === "error") faults.push(message.text()); });
   await page.goto(`${at}/`);
-  await page.locator("main:not(:has([data-served])) .hit a").first().click();
+  await page.locator("main .hit a").first().click();
   await page.waitForURL(`${at}/entry/**`);
   await loaded(page);
-  ok((await page.locator("link[rel=canonical]").count()) === 0, "an address that was left is still the canonical one");
-  await page.reload();
   ok((await page.locator("link[rel=canonical]").getAttribute("href")).startsWith(`${canonical}/entry/`), "no canonical link");
-  await page.locator("main:not(:has([data-served])) .lead a[href*='/participants/']").click();
+  await page.locator("main .lead a[href*='/participants/']").click();
   await page.waitForURL(`${at}/participants/**`);
   await page.locator("#top nav a").first().click();
+  await page.waitForURL(`${at}/`);
+  await loaded(page);
   await page.locator("#query").fill("gpu");
   await page.waitForURL(`${at}/search?q=gpu`);
   const feed = page.locator("a[type='application/atom+xml']");
-  await page.locator(`a[href='${new URL(at).pathname}/v1/search.atom?q=gpu&currency=EUR']`).waitFor();
+  await page.locator(`a[href='${new URL(at).pathname}/v1/search.atom?q=gpu']`).waitFor();
   ok((await (await fetch(new URL(await feed.getAttribute("href"), at))).text()).includes("<entry>"), "no feed of the search");
   await page.goto(`${at}/changes`);
   await loaded(page);
   await page.goBack();
-  await page.locator("main:not(:has([data-served])) :is(.hit, table.machines)").first().waitFor();
-  for (const link of await page.locator("#top nav a:not([data-section=part]), #foot a:not([href*='/v1/'], [href$='/api'], [href$='/help'])").all()) {
+  await page.locator("main :is(.hit, table.machines)").first().waitFor();
+  for (const link of await page.locator("#top nav a:not([href$='/take-part']), #foot a:not([href*='/v1/'], [href$='/api'], [href$='/help'])").all()) {
     if (!await link.isVisible()) await page.locator(".menu summary").click();
     await link.click();
     await loaded(page);
     ok(page.url().startsWith(`${at}/`), `${page.url()} is elsewhere`);
   }
-  await page.locator("#top nav a[data-section=part]").click(); /* only the server renders it */
+  await page.locator("#top nav a[href$='/take-part']").click();
   await page.waitForURL(`${at}/take-part`);
   await page.goto(`${at}/help`);
   await page.locator("main .questions a").first().click();

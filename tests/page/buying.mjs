@@ -42,7 +42,7 @@ async function buyer({ locale, words, offer }) {
   await loaded(page);
   await page.locator(".hit h2 a", { hasText: offer }).waitFor();
   for (const i of [0, 1]) await click(hits.nth(i).locator(".compare"));
-  await click(page.getByRole("link", { name: t["compare.go"] }));
+  await click(page.getByRole("button", { name: t["compare.go"] }));
   await page.locator("table.compare thead th").nth(1).waitFor();
   await seen(page.locator("table.compare tr", { has: page.locator(`th:text-is("${t["field.price"]}")`) }), "what both cost");
   clicks.comparison = count;

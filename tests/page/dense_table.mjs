@@ -1,7 +1,7 @@
 /* The table of machines fits twelve rows on a laptop, takes further columns, and leads to a comparison. */
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
-import { api, base, fc, ok, reader, sound, until } from "./reader.mjs";
+import { api, base, fc, loaded, ok, reader, sound, until } from "./reader.mjs";
 
 const LAPTOP = { width: 1366, height: 768 };
 const SEARCH = `/search?q=${encodeURIComponent("cheapest server with 200 cores and 512 GB")}`;
@@ -30,7 +30,7 @@ async function looking(name, options) {
     ok(y + height <= LAPTOP.height, `${name}: the twelfth row ends at ${y + height}`);
   }
   for (const i of [0, 1, 2]) await rows.nth(i).locator(".compare").click();
-  await page.locator("#comparing a").click();
+  await page.locator("#comparing .main").click();
   await page.locator("table.compare").waitFor();
   await sound(page, `comparison-${name}`);
   if (name === "light") {
@@ -44,19 +44,19 @@ async function addingColumns(javaScriptEnabled) {
   const { page, close } = await reader({ javaScriptEnabled, viewport: LAPTOP });
   const heading = page.locator("thead th", { hasText: "Per vCPU" });
   await page.goto(base + SEARCH);
-  if (javaScriptEnabled) await page.locator("#query").waitFor();
+  await loaded(page);
   const { y, height } = await page.locator("tbody tr").nth(11).boundingBox();
   ok(y + height <= LAPTOP.height, `the twelfth row ends at ${y + height}`);
   await page.locator(".column-choice summary").click();
   await page.locator(".column-choice").getByLabel("Per vCPU").check();
-  if (!javaScriptEnabled) await page.locator(".column-choice button").click();
+  if (!javaScriptEnabled) await page.locator(".above > button").click();
   await heading.waitFor();
   ok(page.url().includes("column=per-vcpu"), "the address lacks the column");
   ok(/€730.*€3\.65.*ARM.*shared cores/s.test(await page.locator("tbody tr").first().innerText()), "the first row lacks a cost or a mark");
   ok(/^All rows: excl\. VAT · assumes 730/.test(await page.locator("p.footnote").innerText()), "no footnote for all rows");
   if (javaScriptEnabled) {
     await sound(page, "table-columns");
-    await page.locator(".more button").click();
+    await page.locator(".more a").click();
     await page.locator("tbody tr").nth(COUNT - 1).waitFor();
     assert.match(await page.locator("ol.footnote").innerText(), /^assumes 730/);
   }

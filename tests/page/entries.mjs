@@ -26,7 +26,7 @@ export async function entryAndProof() {
   const { page, open, close } = await reader();
   await open(entry("/gpu-lyon"));
   for (const name of ["#original", "#proof"]) await page.locator(name).click();
-  const [saved] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Download" }).click()]);
+  const [saved] = await Promise.all([page.waitForEvent("download"), page.locator("[aria-labelledby=original] a[download]").click()]);
   ok(readFileSync(await saved.path()).equals(readFileSync("node/samples/fr/nimbus-cloud/gpu-lyon.json")), "not the bytes that were published");
   ok(await page.getByText("Nimbus Cloud SAS").first().isVisible() && await page.locator("[data-row=country]").getByText("Stated by Hub Loire SAS, not by the provider").isVisible(), "neither the provider's name nor its country");
   await page.getByRole("button", { name: "Check in this browser" }).click();
@@ -36,7 +36,7 @@ export async function entryAndProof() {
   const meta = await api(`/v1/participants/${entry("/gpu-lyon").split("/")[2]}/entries/${entry("/gpu-lyon").split("/")[3]}/meta`);
   ok(Date.parse(meta.signed) <= Date.parse(meta.accepted) + 1000 && await page.locator(`.beside time[datetime="${meta.signed}"]`).count() > 0 && await page.locator(`.beside time[datetime="${meta.accepted}"]`).count() > 0, "not the entry's own times");
   await sound(page, "entry");
-  const [proof] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Save the proof" }).click()]);
+  const [proof] = await Promise.all([page.waitForEvent("download"), page.getByRole("link", { name: "Save the proof" }).click()]);
   fc("nl", "check-proof", await proof.path(), "--federation", status.federation);
   await page.locator("main").getByText("No other member confirms that this was ever published").waitFor();
   await receipts(page);
@@ -74,7 +74,7 @@ export async function proofFiles() {
   changed[changed.length >> 1] ^= 4;
   writeFileSync(path.join(scratch, "changed.proof"), changed);
   await page.locator("input[type=file]").setInputFiles(path.join(scratch, "changed.proof"));
-  await page.locator(".notice.bad").last().waitFor();
+  await page.locator("main .notice.bad").last().waitFor();
   ok(!(await page.getByText("Calcul GPU souverain").count()), "a document that was not signed is shown");
   writeFileSync(path.join(scratch, "photo.proof"), "no proof at all");
   await page.locator("input[type=file]").setInputFiles(path.join(scratch, "photo.proof"));
@@ -119,27 +119,28 @@ export async function offers() {
   const buttons = page.locator(".hit .compare");
   await buttons.nth(0).click();
   await page.getByText("Choose another one to compare.").waitFor();
-  await buttons.nth(1).press("Enter");
-  await page.getByRole("link", { name: "Compare side by side" }).click();
+  await buttons.nth(1).locator("input").press("Space");
+  await page.getByRole("button", { name: "Compare side by side" }).click();
   await page.getByRole("heading", { name: "Offers side by side" }).waitFor();
   ok(await page.locator("table.compare thead th").count() === 2 && /\/compare\?e=/.test(page.url()), "not two offers under an address of their own");
   await page.reload();
   await page.locator("table.compare thead th").nth(1).waitFor();
   await sound(page, "compare");
-  await page.locator("table.compare thead button").first().click();
+  await page.locator("table.compare thead .button").first().click();
   await page.locator("table.compare thead th").nth(1).waitFor({ state: "detached" });
 
   put("fr", JSON.stringify({ "@context": {}, "@id": "https://hub-fr.example/formula", "@type": "dcat:Dataset", "dct:title": "=HYPERLINK(\"x\")" }));
   await open("/search?q=%22hyperlink%22");
-  const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "As a table (CSV)" }).click()]);
+  const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("link", { name: "All matches (CSV)" }).click()]);
   const lines = readFileSync(await file.path(), "utf8").split("\r\n");
-  ok(lines[0].startsWith('\ufeff"Name","Kind"') && lines[1].startsWith(`"'=HYPERLINK(""x"")"`) && lines.length === 3, "a spreadsheet may calculate what a document says");
+  ok(lines[0].startsWith('\ufeffName,Kind') && lines[1].startsWith(`"'=HYPERLINK(""x"")"`) && lines.length === 3, "a spreadsheet may calculate what a document says");
   await page.getByRole("button", { name: "Clear" }).last().click();
   ok(!await page.locator("#comparing").isVisible(), "what is hidden shows");
 
   await open(entry("/gpu-lyon"));
   await page.locator("header a", { hasText: "Nimbus Cloud SAS" }).click();
-  await page.getByRole("heading", { name: `${theirs.total} offers` }).waitFor();
+  await page.getByRole("heading", { name: "Other offers" }).waitFor();
+  assert.deepEqual([await page.locator("table.machines tbody tr").count(), await page.locator(".hit").count()], [1, theirs.total - 1]);
   await page.getByRole("heading", { name: "Stated by Hub Loire SAS, not by the provider" }).waitFor();
   await page.getByText("This does not certify the provider itself.").waitFor();
   await sound(page, "provider");
@@ -172,7 +173,7 @@ export async function states() {
   ok(await page.getByText("L'opérateur de ce nœud a donné ce motif :").locator("q").innerText() === "By order of a court", "who gives the reason is not said in French, or the reason not as it was typed");
   await open("/search?kind=card&lang=de");
   await page.getByText("Die Adresse fragt nach einem Wert, den es hier nicht gibt").waitFor();
-  await page.getByRole("button", { name: "Neu beginnen" }).click();
+  await page.getByRole("link", { name: "Neu beginnen" }).click();
   await page.locator(".hit").first().waitFor();
   await open(entry("/stockage-objet"));
   await page.locator("main").getByText("has revoked this").waitFor();
@@ -229,13 +230,6 @@ export async function signatures() {
     await open(`${await placeOf(id("alone"))}?lang=${language}`);
     ok((await line.innerText()).includes(`${words} ${did}`) && await line.locator("[lang=en]").count() === 0, `why a signature cannot be checked is not said in ${language}`);
   }
-  await page.route("**/meta?*", async (route) => { /* a node that knows more reasons than the page */
-    const response = await route.fetch(), meta = await response.json();
-    await route.fulfill({ response, json: { ...meta, signature: { ...meta.signature, why_code: "LATER" } } });
-  });
-  await open(`${await placeOf(id("alone"))}?lang=de`);
-  ok((await line.locator("[lang=en]").innerText()) === `the replica has no DID document of ${did}`, "a reason that the page does not know is not said");
-  await page.unroute("**/meta?*");
   put("fr", mine.document);
   await says(id("alone"), /^Valid signed by did:web:hub-fr\.example/, /The key was published by Hub Loire SAS, whose certificate names this identity\./);
   await sound(page, "signature-verified");

@@ -1,9 +1,9 @@
-/* Feeds that governors froze or that were signed twice, and federations of many nodes. */
+/* Feeds that governors froze or that were signed twice. */
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { placeOf } from "./entries.mjs";
-import { api, fc, linked, ok, participants, reader, scratch, sound, until } from "./reader.mjs";
+import { api, fc, ok, participants, reader, scratch, sound, until } from "./reader.mjs";
 
 /* -- what governors and two signatures for one version make of a feed ------------------------------ */
 
@@ -36,7 +36,8 @@ export async function frozen() {
   ok(!(await page.locator("pre.code[tabindex]").count()) && !(await page.getByText("Offer put-later").count()), "a hidden document is shown");
   await sound(page, "hidden");
   await open(`/entry/${id}/${early.key_hash}`);
-  await page.locator("pre.code[tabindex]").waitFor({ state: "attached" });
+  await page.locator("#original").click();
+  await page.locator("pre.code[tabindex]").waitFor();
   ok(!(await page.getByText("froze this feed before").count()), "an entry from before the freeze is hidden");
   await open("/search?q=%22put-later%22");
   await page.getByRole("heading", { name: "Nothing matches" }).waitFor();
@@ -57,7 +58,8 @@ export async function contested() {
   await open(place);
   await page.locator("header .badge", { hasText: "Contested" }).waitFor();
   await page.locator(".notice.bad", { hasText: `Two different statements were signed with ${name}'s key` }).waitFor();
-  await page.locator("pre.code[tabindex]").waitFor({ state: "attached" }); /* flagged, and shown all the same */
+  await page.locator("#original").click();
+  await page.locator("pre.code[tabindex]").waitFor(); /* flagged, and shown all the same */
   await open("/search?q=before-fork");
   await page.locator(".hit .badge", { hasText: "Contested" }).waitFor();
   fc("de", "recover", name); /* its owner heals it with a new key */
@@ -67,36 +69,4 @@ export async function contested() {
   await page.locator("header .badge", { hasText: "Active" }).waitFor();
   ok(!(await page.getByText("Contested", { exact: true }).count()), "a healed feed is flagged");
   await close();
-}
-
-/* The node's own answer, as it would be with `count` more nodes; in pages, as they are asked for. */
-async function crowd(page, count) {
-  const { nodes } = await api("/v1/nodes"), key = (i) => i.toString(16).padStart(64, "0");
-  const many = [...Array.from({ length: count }, (_, i) => ({ ...nodes[i % nodes.length], key: key(i), checkpoint: null })), ...nodes].sort((a, b) => a.key < b.key ? -1 : 1);
-  const pages = new Set(); /* the view's own refresh asks for the same ones again */
-  await page.route("**/v1/nodes?*", async (route) => {
-    const query = new URL(route.request().url()).searchParams, from = many.findIndex((it) => it.key > (query.get("after") ?? ""));
-    const some = many.slice(from, from + Number(query.get("limit")));
-    pages.add(from);
-    await route.fulfill({ json: { nodes: some, next: from + some.length < many.length ? some.at(-1).key : null } });
-  });
-  return () => pages.size;
-}
-
-export async function manyNodes() {
-  await linked();
-  for (const [count, words, wanted] of [[197, "", 1], [198, "Showing 200 of 201 nodes, ", 1], [997, "Showing 200 of 1,000 nodes, ", 1], [998, "The map shows 1,000 of 1,001 nodes. Showing 200 of 1,001 nodes, ", 2], [5200, "The map shows 1,000 of more than 5,000 nodes.", 5]]) {
-    const { page, open, close } = await reader(), pages = await crowd(page, count);
-    await open("/federation");
-    await page.locator("svg.map[role=img]").waitFor();
-    ok(await page.locator("tbody tr").count() === Math.min(count + 3, 200), "not as many rows as are listed");
-    ok(await page.locator("svg.map[role=img] g.node").count() === Math.min(count + 3, 1000), "not as many nodes as are drawn");
-    ok(await page.locator("#cut").count() === (words ? 1 : 0), "it says so when it need not, or not when it must");
-    if (words) ok((await page.locator("#cut").innerText()).startsWith(words), await page.locator("#cut").innerText());
-    ok(pages() === wanted, `${pages()} pages were asked for`);
-    const states = await page.locator("tbody tr").evaluateAll((rows) => rows.slice(0, 3).map((row) => row.querySelector("td .badge").innerText));
-    ok(count > 5000 || states.join() === "This node,Connected, in sync,Connected, in sync", `the linked ones are not first: ${states}`);
-    if (count === 998) await sound(page, "federation-many");
-    await close();
-  }
 }

@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { toHex } from "../../node/web/js/proof/bytes.js";
 import { hash } from "../../node/web/js/proof/crypto.js";
-import { api, fc, linked, ok, reader, scratch, sound, until } from "./reader.mjs";
+import { api, fc, linked, loaded, ok, reader, scratch, sound, until } from "./reader.mjs";
 
 const RHEIN = "Knoten Rhein GmbH";
 const EU = "AT BE BG HR CY CZ DK EE FI FR DE GR HU IE IT LV LT LU MT NL PL PT RO SK SI ES SE".split(" ");
@@ -50,13 +50,16 @@ export async function homeLine() {
 /* A hub in each EU country, and 300 providers, most of them in three countries. */
 export async function largeMap() {
   await linked();
-  const { nodes } = await api("/v1/nodes");
-  const invent = (i, country, endpoints) => ({ ...nodes[0], key: String(i).padStart(64, "0"), name: `Operator ${i}`, country, region: "", endpoints, checkpoint: null });
-  const hubs = EU.filter((code) => !nodes.some((it) => it.country === code)).map((code, i) => invent(i, code, ["tcp://hub.example:7400"]));
-  const providers = Array.from({ length: 300 }, (_, i) => invent(100 + i, i < 150 ? ["DE", "FR", "NL"][i % 3] : EU[i % EU.length], []));
+  const invent = (i, country, hub) => ({ key: String(i).padStart(64, "0"), name: `Operator ${i}`, words: "Not connected", tone: "", country, region: "", hub });
+  const hubs = EU.filter((code) => !["DE", "FR", "NL"].includes(code)).map((code, i) => invent(i, code, true));
+  const providers = Array.from({ length: 300 }, (_, i) => invent(100 + i, i < 150 ? ["DE", "FR", "NL"][i % 3] : EU[i % EU.length], false));
+  const added = [...hubs, ...providers].map((it) => JSON.stringify(it).replaceAll('"', "&quot;"));
   for (const size of ["wide", "phone"]) {
     const { page, open, close } = await reader({ size });
-    await page.route("**/v1/nodes?*", (route) => route.fulfill({ json: { nodes: [...nodes, ...hubs, ...providers], next: null } }));
+    await page.route("**/federation", async (route) => {
+      const response = await route.fetch();
+      await route.fulfill({ response, body: (await response.text()).replace(/(data-nodes="[^"]*)\]/, `$1,${added}]`) });
+    });
     await open("/federation");
     await page.locator("svg.map[role=img]").waitFor();
     const places = await page.locator("svg.map[role=img] g.node").evaluateAll((marks) => marks.map((it) => it.getAttribute("transform").split(" scale")[0]));
@@ -108,9 +111,9 @@ export async function longChanges() {
   await unfold(change);
   assert.equal(await change.locator(".check .badge").innerText(), "Checked");
 
-  const history = page.waitForResponse(/\/history/);
   await change.getByRole("link", { name: "Hub Loire SAS" }).click();
-  ok((await (await history).json()).heads.every((head) => !head.ops || head.ops.length <= 3), "the page asks for every operation");
+  await page.waitForURL(/participants/);
+  await loaded(page);
   await unfold(page.locator("[aria-labelledby=history] ol > li", { hasText: "7 more" }).first());
   await close();
 }

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { api, base, fc, reader, scratch, sound, until } from "./reader.mjs";
+import { api, fc, reader, scratch, sound, until } from "./reader.mjs";
 
 const languages = readdirSync("node/web/i18n").map((name) => name.slice(0, 2));
 const ask = (text, lang) => api(`/v1/search?${new URLSearchParams({ q: text, lang, interpret: "true" })}`);
@@ -39,35 +39,31 @@ async function translationsMeanTheSame() {
 
 async function visitor(javaScriptEnabled) {
   const { page, open, close } = await reader({ javaScriptEnabled });
-  const visit = (at) => (javaScriptEnabled ? open(at) : page.goto(base + at));
-  const groups = async (where) => {
-    if (javaScriptEnabled) return page.locator(`${where} > .facet > summary`).allTextContents();
-    return page.locator(`${where} > .facets > fieldset > legend`).allTextContents();
-  };
-  const mainGroups = () => groups(javaScriptEnabled ? ".facets" : ".plain-filters");
+  const groups = (where) => page.locator(`${where} > .facet > summary`).allTextContents();
+  const mainGroups = () => groups(".facets");
 
-  await visit("/");
+  await open("/");
   assert.deepEqual(await page.locator(".home-sections h2 a").allInnerTexts(), ["Machines", "Other services", "Data"]);
   await page.getByRole("link", { name: "8 vCPU and 32 GB RAM in Germany" }).click();
   await page.locator("table.machines").getByText("Heron").waitFor();
   assert.equal(await page.locator(".home-sections .card").count(), 0);
 
-  await visit("/");
+  await open("/");
   await page.getByRole("link", { name: "Machines", exact: true }).click();
   await page.locator("table.machines").waitFor();
   assert.ok((await mainGroups()).includes("Size"));
   assert.equal(await page.locator(".facets").getByText(/^(Area covered|Period.*|Format)$/).count(), 0);
 
-  await visit("/search?kind=dataset");
+  await open("/search?kind=dataset");
   assert.ok((await mainGroups()).includes("Format"));
   assert.equal(await page.getByLabel("Near this town").count(), 0);
-  assert.ok((await groups(javaScriptEnabled ? ".more-filters > div" : ".more-filters")).length > 0);
+  assert.ok((await groups(".more-filters > div")).length > 0);
 
   /* A filter that is in use stays in sight, even if it is rare and does not apply. */
-  await visit("/search?kind=dataset&exit=stated");
-  assert.ok(await page.locator("input[name=exit], [data-id=f-exit-stated]").isVisible());
+  await open("/search?kind=dataset&exit=stated");
+  assert.ok(await page.locator("input[name=exit]").isVisible());
 
-  await visit("/");
+  await open("/");
   await page.getByRole("link", { name: "How to search" }).click();
   await page.waitForURL("**/help");
   const first = page.locator("main section").first();
@@ -87,16 +83,15 @@ async function themesFollowTheCatalogue() {
   const { page, open, close } = await reader();
   const hasThemes = async () => {
     await open("/");
-    const served = await (await fetch(base)).text();
-    return [(await page.locator(".themes").count()) > 0, served.includes('class="themes"')];
+    return (await page.locator(".themes").count()) > 0;
   };
-  assert.deepEqual(await hasThemes(), [true, true]);
+  assert.ok(await hasThemes());
   const rows = Array.from({ length: 300 }, (_, i) => `size-${i},Service,Size ${i},${i + 1},${4 * i + 4},${i + 3} EUR/month`);
   const sheet = path.join(scratch, "sizes.csv");
   writeFileSync(sheet, ["ID,Type,Title,vCPU,RAM (GB),Price", ...rows].join("\n"));
   fc("fr", "import", sheet, "--base", "https://sizes.example/");
   await until(async () => (await api("/v1/overview")).sections[0].total > 300, "the sizes do not arrive");
-  assert.deepEqual(await hasThemes(), [false, false]);
+  assert.ok(!await hasThemes());
   assert.equal(await page.locator(".more-filters [data-facet=theme]").count(), 1);
   await sound(page, "home-machines");
   await close();
@@ -121,23 +116,12 @@ async function looks() {
   }
 }
 
-/* axe needs scripts, so the page's own are emptied instead of turned off. */
-async function servedLooks() {
-  const { page, close } = await reader();
-  await page.route("**/js/main.js", (route) => route.fulfill({ contentType: "text/javascript", body: "" }));
-  await page.goto(base);
-  for (const group of [".plain-filters", ".more-filters"]) await page.locator(`${group} > summary`).click();
-  await sound(page, "home-served");
-  await close();
-}
-
 export async function home() {
   fc("fr", "import", "tests/e2e/sentences.csv", "--decimal", "point", "--base", "https://cloud.example/");
   await until(async () => (await api("/v1/search?q=Heron+category:compute")).total === 1, "the sizes do not arrive");
   await visitor(true);
   await visitor(false);
   await looks();
-  await servedLooks();
   await questionsFindSomething();
   await translationsMeanTheSame();
   await themesFollowTheCatalogue();

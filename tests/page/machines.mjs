@@ -19,26 +19,24 @@ async function choosing(size) {
   await group.getByLabel("vCPU").fill("8");
   await group.getByLabel("RAM (GB)").fill("32");
   await group.getByRole("button", { name: "Apply" }).click();
-  await shows(page, "L8 E8");
-  ok(/Dresden.*€51\.10.*copy/s.test(await page.locator("tbody tr").last().innerText()), "a row lacks its site, its cost or its origin");
+  await shows(page, "L8 E8 E16 LG2 EG1");
+  ok(/Dresden.*€51\.10.*copy/s.test(await page.locator("tbody tr").nth(1).innerText()), "a row lacks its site, its cost or its origin");
   if (size === "phone") await page.locator(".narrow > summary").click();
   await sound(page, `machines-${size}`);
 
   const download = page.waitForEvent("download");
-  await page.locator(".taking button").first().click();
+  await page.locator(".taking a").first().click();
   const sheet = readFileSync(await (await download).path(), "utf8");
-  ok(/,51\.1,"EUR","Dresden","",8,32,160,/.test(sheet) && sheet.includes('"EG1"'), "the sheet lacks numbers or sizes");
+  ok(/,E8,8,32,160,.*Dresden.*,51\.10,/.test(sheet), `the sheet lacks numbers: ${sheet}`);
 
-  await page.getByRole("button", { name: "2 more" }).click();
-  await shows(page, "E8 E16 EG1");
-  await page.locator("thead").getByRole("button", { name: "Disk" }).click();
-  await shows(page, "E8 EG1 E16");
-  await page.locator("thead").getByRole("button", { name: "Disk" }).click();
-  await shows(page, "E16 EG1 E8");
+  await page.locator("thead").getByRole("link", { name: "Disk" }).click();
+  await shows(page, "E8 EG1 E16 L8 LG2");
+  await page.locator("thead").getByRole("link", { name: "Disk" }).click();
+  await shows(page, "E16 EG1 E8 L8 LG2");
 
   await open(`/search?q=${encodeURIComponent("gpu-memory:>=80GB near:Leipzig+300km monthly:<2000EUR")}`);
   await shows(page, "EG1");
-  ok(/1 × h100.*Falkenstein.*96\skm/s.test(await page.locator("tbody").innerText()), "the row lacks its GPU or its distance");
+  ok(/1 × NVIDIA H100.*Falkenstein.*96\skm/s.test(await page.locator("tbody").innerText()), "the row lacks its GPU or its distance");
   await page.getByRole("link", { name: "EG1" }).click();
   await page.locator(".area-map circle.area").waitFor();
   await loaded(page);
@@ -49,13 +47,11 @@ async function choosing(size) {
 async function withoutScripts() {
   const { page, close } = await reader({ javaScriptEnabled: false });
   await page.goto(`${base}/search?q=${SIZES}`);
-  await page.locator(".plain-filters > summary").click();
   await page.getByLabel("RAM (GB)").fill("32");
   await page.getByLabel("Near this town").fill("Leipzig");
   await page.getByLabel("Within (km)").fill("200");
-  await page.getByRole("button", { name: "Apply" }).click();
-  await shows(page, "E8");
-  await page.getByRole("link", { name: "2 more" }).click();
+  await page.locator("#apply-size").click();
+  await shows(page, "E8 E16 EG1");
   await page.locator("thead").getByRole("link", { name: "RAM" }).click();
   await shows(page, "E8 E16 EG1");
   await close();
@@ -65,7 +61,7 @@ async function withoutScripts() {
 async function unknownOwners(javaScriptEnabled) {
   const { page, close } = await reader({ javaScriptEnabled });
   await page.goto(`${base}/search?q=${SIZES}+jurisdiction-only:EU`);
-  if (javaScriptEnabled) await loaded(page);
+  await loaded(page);
   await page.locator(".chip", { hasText: "No known legal ties outside" }).waitFor();
   await page.locator("table.machines .badge.warn", { hasText: "owners not stated" }).first().waitFor();
   if (javaScriptEnabled) await sound(page, "machines-owners");
@@ -77,8 +73,8 @@ alder,Service,Alder <3 Compute,Alder GmbH,,DE,DE,BSI C5,https://alder.example/im
 heron,Service,Heron,,alder,,,,,,3,0,0.05,A16,48 EUR/month
 `;
 
-async function downloaded(page) {
-  const [file] = await Promise.all([page.waitForEvent("download"), page.locator(".taking button").first().click()]);
+async function downloaded(page, name = "This table") {
+  const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("link", { name }).click()]);
   return readFileSync(await file.path(), "utf8");
 }
 
@@ -98,9 +94,10 @@ async function copied() {
   const { page, open, close } = await reader();
   await open(query);
   await shows(page, "Heron");
-  check("the row", await page.locator("section:has(table.machines)").innerText(), "Claimed: BSI C5", "no disk", "0.05 × a16");
+  check("the row", await page.locator("section:has(table.machines)").innerText(), "Claimed: BSI C5", "no disk", "0.05 × NVIDIA A16");
   await sound(page, "copy-row");
-  check("the download", await downloaded(page), "https://alder.example/imprint");
+  check("the table's download", await downloaded(page));
+  check("the export", await downloaded(page, "All matches"), "https://alder.example/imprint");
 
   for (const [name, address] of [["page", hit.page], ["comparison", `/compare?e=${hit.participant}.${hit.key_hash}`]]) {
     await open(address);
@@ -123,14 +120,13 @@ async function inOneCurrency(javaScriptEnabled, size) {
   const { page, close } = await reader({ javaScriptEnabled, size });
   const has = (pattern) => until(async () => pattern.test(await page.locator("main").innerText()), `the page lacks ${pattern}`);
   const look = (name) => javaScriptEnabled && sound(page, `${name}-${size}`);
-  const settle = () => javaScriptEnabled && page.locator("#query").waitFor();
   await page.goto(base + WANTED);
-  await settle();
+  await loaded(page);
   await shows(page, "Plover Ruff");
-  await has(/≈\s€88.*USD\s110.*rate 1\.25 of .*Invented rates for the demo, signed by Hub Loire SAS/s);
+  await has(/≈\s€88.*USD\s110.*rate 1\sEUR = 1\.25\sUSD of .*Invented rates for the demo, signed by Hub Loire SAS/s);
   await look("converted");
   await page.getByLabel("Show costs in").selectOption("CHF");
-  if (!javaScriptEnabled) await page.locator("form.currency button").click();
+  if (!javaScriptEnabled) await page.locator(".above > button").click();
   await has(/≈\sCHF\s83\.60/);
 
   await page.getByRole("link", { name: "1 more does not state its architecture" }).click();
@@ -139,18 +135,16 @@ async function inOneCurrency(javaScriptEnabled, size) {
   await look("unstated");
   await page.locator(".chip", { hasText: "Architecture: not stated" }).click();
   await shows(page, "Plover Ruff");
-  if (javaScriptEnabled) {
-    ok(/,83\.6,"CHF"\r\n/.test(await downloaded(page)), "the sheet lacks the converted cost");
-    ok((await page.locator(".feed a").getAttribute("href")).endsWith("currency=CHF"), "the feed lacks the currency");
-    for (const name of ["Plover", "Ruff"]) await page.getByRole("button", { name: `Compare: ${name}` }).click();
-    await page.getByRole("link", { name: "Compare side by side" }).click();
-    await page.locator("td", { hasText: "83.60" }).locator(".cheapest").waitFor();
-    assert.equal(await page.locator(".cheapest").count(), 1);
-    await look("cheapest");
-  }
+  ok(/Monthly cost \(CHF\)[^]*,83\.60,/.test(await downloaded(page)), "the sheet lacks the converted cost");
+  ok((await page.locator(".feed a").getAttribute("href")).endsWith("currency=CHF"), "the feed lacks the currency");
+  for (const name of ["Plover", "Ruff"]) await page.getByRole("checkbox", { name: `Compare: ${name}` }).check();
+  await page.getByRole("button", { name: "Compare side by side" }).click();
+  await page.locator("td", { hasText: "83.60" }).locator(".cheapest").waitFor();
+  assert.equal(await page.locator(".cheapest").count(), 1);
+  await look("cheapest");
   await page.getByRole("link", { name: "Plover", exact: true }).click();
   await page.locator("h1", { hasText: "Plover" }).waitFor();
-  await has(/≈\sCHF\s83\.60 \(USD\s110, rate 1\.31579 of .*signed by Hub Loire SAS/s);
+  await has(/≈\sCHF\s83\.60 \(USD\s110, rate 1\sCHF = 1\.31579\sUSD of .*signed by Hub Loire SAS/s);
   await close();
 }
 
@@ -171,7 +165,7 @@ export async function currencies() {
   await shows(page, "Snipe");
   await page.locator("#query").fill("vcpu:77 arch:x86-64 monthly:<90CHF");
   await shows(page, "Plover");
-  assert.equal(await page.getByLabel("Show costs in").inputValue(), "CHF");
+  assert.equal(await page.locator("#currency :checked").innerText(), "CHF");
   await close();
   for (const size of ["wide", "phone"]) await inOneCurrency(true, size);
   await inOneCurrency(false, "wide");

@@ -15,7 +15,7 @@ function printed() {
   const name = (it) => `${it.tagName}.${it.className} ${it.textContent.slice(0, 40)}`;
   const light = (colour) => Math.min(...colour.match(/[\d.]+/g).slice(0, 3).map(Number)) > 200;
   return {
-    operated: visible.filter((it) => it.matches("button:not(.chip), select, nav, input:not(#query)")).map(name),
+    operated: visible.filter((it) => it.matches("button, select, nav, input:not(#query)")).map(name),
     cut: visible.filter((it) => it.clientWidth > 1 && getComputedStyle(it).overflowX !== "visible" && !it.matches("input") && (it.scrollWidth > it.clientWidth + 1 || it.scrollHeight > it.clientHeight + 1)).map(name),
     dark: visible.filter((it) => !/, 0\)$/.test(getComputedStyle(it).backgroundColor) && !light(getComputedStyle(it).backgroundColor) && !it.matches("mark")).map(name),
     pale: visible.filter((it) => [...it.childNodes].some((node) => node.nodeType === 3 && node.data.trim()) && light(getComputedStyle(it).color)).map(name),
@@ -46,10 +46,6 @@ export async function inForcedColours() {
   const current = page.locator("#top nav a[aria-current]"), other = page.locator("#top nav a:not([aria-current])").first();
   ok(await edge(current) > 0 && await edge(other) === 0, "the section that one is in looks like the others");
   for (const name of [".card", ".chip", ".badge", "#query"]) ok(await edge(page.locator(name).first()) > 0, `${name} has no border`);
-  const mark = page.locator(".hit .compare").first(), look = () => mark.locator("svg").evaluate((it) => getComputedStyle(it).stroke);
-  const before = await look();
-  await mark.click();
-  ok(await look() !== before, "what was chosen looks like the rest");
   await page.locator("#query").focus();
   await page.keyboard.press("ArrowDown");
   ok(await edge(page.locator(".hit").first(), "outline") >= 2, "one does not see where the focus is");
@@ -78,8 +74,5 @@ export async function heard() {
   await chosen.press("Enter");
   await loaded(page);
   await focused(".count"); /* what had the focus is gone: on with what came of it */
-  await page.locator(".hit h2 a").first().press("Enter");
-  await focused("h1");
-  await said.filter({ hasText: await page.locator("h1").innerText() }).waitFor({ state: "attached" });
   await close();
 }

@@ -13,9 +13,9 @@ async function unfold(page, facet) {
   await group.waitFor({ state: "attached" });
   for (const outer of [".narrow", ".more-filters"]) {
     const closed = page.locator(`${outer}:not([open])`, { has: group });
-    if (await closed.count()) await closed.locator("> summary").click();
+    if (await closed.locator("> summary").isVisible()) await closed.locator("> summary").click();
   }
-  if (await group.getAttribute("open") === null) await group.locator("summary").click();
+  if (await group.getAttribute("open") === null) await group.locator("> summary").click();
   return group;
 }
 
@@ -62,9 +62,9 @@ async function comparing(size) {
   await open(`/compare?${ids.map((id) => `e=${id}`).join("&")}`);
   await page.locator("thead .badge", { hasText: "Retired" }).waitFor();
   await sound(page, `cloud-comparison-${size}`);
-  const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "As a table" }).click()]);
+  const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("link", { name: "This table" }).click()]);
   const table = readFileSync(await download.path(), "utf8");
-  for (const text of ['"State","Active","Active","Retired"', "€9 per month", "Monthly cost", "parent company: United States (Cloud Inc.)", "Time until deletion: 30 days", "Stated by Hub Loire SAS, not by the provider"])
+  for (const text of ["State,Active,Active,Retired", "€9 per month", "Monthly cost", "parent company: United States (Cloud Inc.)", "Time until deletion: 30 days", "Stated by Hub Loire SAS, not by the provider"])
     ok(table.includes(text), `the download lacks ${text}: ${table}`);
   await close();
 }

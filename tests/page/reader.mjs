@@ -21,8 +21,9 @@ export const checked = () => checks;
 
 /* -- a reader ------------------------------------------------------------------------------------ */
 
-/* Waits until no view and no results are loading. What is shown before that belongs to the previous address. */
-export const loaded = (page) => page.locator("main:not([aria-busy], :has([data-served], [aria-busy])) h1").first().waitFor({ state: "attached" });
+/* Waits until nothing is loading. What is shown before that belongs to the previous address. */
+export const loaded = (page) =>
+  page.locator("html:is([data-ready], :not([data-theme])) main:not([aria-busy], :has([aria-busy])) h1").first().waitFor({ state: "attached" });
 
 /* Use this, not page.waitForFunction, which the page's content security policy stops unless its first try succeeds. */
 export async function until(good, what) {
@@ -32,12 +33,6 @@ export async function until(good, what) {
   }
 }
 
-/* Waits until the scripts have drawn the page. They leave the help as the server has sent it. */
-export function drawn(page) {
-  const isServed = new URL(page.url()).pathname.endsWith("/help");
-  return page.locator(isServed ? "#top .menu" : "main:not(:has([data-served])) h1").first().waitFor({ state: "attached" });
-}
-
 export async function reader({ size = "wide", colorScheme = "light", locale = "en-GB", ...more } = {}) {
   const context = await browser.newContext({ viewport: sizes[size], colorScheme, locale, reducedMotion: "reduce", acceptDownloads: true, ...more });
   context.setDefaultTimeout(60_000);
@@ -45,13 +40,13 @@ export async function reader({ size = "wide", colorScheme = "light", locale = "e
   page.on("console", (message) => { if (["error", "warning"].includes(message.type())) faults.push(message.text()); });
   page.on("pageerror", (error) => faults.push(String(error.stack)));
   page.on("request", (request) => { if (!request.url().startsWith(base) && !/^(data|blob):/.test(request.url())) faults.push(`asked for ${request.url()}`); });
-  return { page, faults, open: async (at) => { await page.goto(base + at); await drawn(page); },
+  return { page, faults, open: async (at) => { await page.goto(base + at); await loaded(page); },
     close: async (allowed = []) => { assert.deepEqual(faults.filter((it) => !allowed.some((pattern) => pattern.test(it))), []); checks++; await context.close(); } };
 }
 
 /* What is there and cannot be read: text that goes on where nothing shows it. Documents' own texts may be
  * long, and say so with an ellipsis; a comparison, the themes and a document are moved sideways. */
-const moved = "input, select, pre, svg *, .unseen, .skip, .snippet, .key-line, .hit h2, table.machines [title] > *, .ops .hash, .scroll:has(table.compare), .themes, a.badge";
+const moved = "input, select, pre, svg *, .unseen, .skip, .snippet, .key-line, .hit h2, table.machines [title] > *, .ops .hash, .scroll:has(table.compare, table.machines), .themes, a.badge";
 export const cutOff = (page) => page.evaluate((allowed) => [...document.querySelectorAll("body *")].filter((it) => it.clientWidth > 1 && it.checkVisibility({ visibilityProperty: true }) && !it.matches(allowed)
   && getComputedStyle(it).overflowX !== "visible" && it.scrollWidth > it.clientWidth + 1).map((it) => `${it.tagName}.${it.className}: ${it.textContent.slice(0, 60)}`), moved);
 

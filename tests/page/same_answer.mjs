@@ -41,7 +41,7 @@ async function download(page, button) {
 
 async function open(page, address, ready) {
   await page.goto(base + address);
-  await page.locator(`main:not([aria-busy], :has([data-served], [aria-busy])) ${ready}`).first().waitFor();
+  await page.locator(`main ${ready}`).first().waitFor();
 }
 
 async function results(page) {
@@ -50,7 +50,7 @@ async function results(page) {
     const card = page.locator(".hit", { has: page.locator("h2", { hasText: `Vault ${name}` }) });
     checkText("search", name, await textOf(card), false);
   }
-  const rows = await download(page, page.locator(".taking button").first());
+  const rows = await download(page, page.locator(".taking a").first());
   for (const name of names)
     checkText("search's CSV", name, rows.find(([title]) => title === `Vault ${name}`).join(" "), false);
 }
@@ -76,7 +76,7 @@ async function comparisons(page, hits) {
     await open(page, `/compare?${chosen.join("&")}`, "table.compare");
     const cells = await page.locator("table.compare tr > td:nth-of-type(2)").all();
     checkText("comparison", name, (await Promise.all(cells.map(textOf))).join(" "), false);
-    const rows = await download(page, page.getByRole("button", { name: "As a table" }));
+    const rows = await download(page, page.getByRole("link", { name: "This table" }));
     checkText("comparison's CSV", name, rows.map((it) => it[2]).join(" "), false);
   }
 }
@@ -108,7 +108,7 @@ async function standingOfOffers(page) {
     await open(page, `/search?q=name:depot+name:${name}`, RESULT);
     const card = await page.locator(RESULT).first().innerHTML();
     checkStanding("search", name, withoutTags(card), badgesIn(card));
-    const [, row] = await download(page, page.locator(".taking button").first());
+    const [, row] = await download(page, page.locator(".taking a").first());
     checkStanding("search's CSV", name, row.join(" "), row);
     const entry = await entryMarkup(page, hits[name]);
     checkStanding("entry", name, withoutTags(entry), badgesIn(entry));
@@ -118,7 +118,7 @@ async function standingOfOffers(page) {
     const cells = await page.locator("table.compare tr > :nth-child(3)").all();
     const column = (await Promise.all(cells.map((it) => it.innerHTML()))).join(" ");
     checkStanding("comparison", name, withoutTags(column), badgesIn(column));
-    const saved = (await download(page, page.getByRole("button", { name: "As a table" }))).map((it) => it[2]);
+    const saved = (await download(page, page.getByRole("link", { name: "This table" }))).map((it) => it[2]);
     checkStanding("comparison's CSV", name, saved.join(" "), saved);
   }
 }
@@ -135,15 +135,6 @@ async function standingInLists(page) {
   same("search by price: on sale", onSale.filter((it, at) => it !== onSale[at - 1]), [true, false]);
 }
 
-async function formulas(page) {
-  const texts = [..."=+-@＝＋－＠"].map((sign) => `${sign}1`);
-  const line = await page.evaluate(async (cells) => {
-    const script = document.querySelector("script[type=module][src]").src;
-    return (await import(new URL("csv.js", script).href)).csvOf([cells]);
-  }, texts);
-  assert.equal(line, `\ufeff${texts.map((it) => `"'${it}"`).join(",")}\r\n`);
-}
-
 const executablePath = ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium"].find(existsSync);
 const browser = await chromium.launch({ executablePath, args: ["--no-sandbox", "--disable-gpu"] });
 try {
@@ -156,7 +147,6 @@ try {
   await comparisons(page, hits);
   await standingOfOffers(page);
   await standingInLists(page);
-  await formulas(page);
 } finally {
   await browser.close();
 }

@@ -1,7 +1,7 @@
 /* A buyer types a sentence. Chips, controls, the order and the address show what the node has read, with and without
  * JavaScript. */
 import assert from "node:assert/strict";
-import { api, base, fc, loaded, reader, sound, until } from "./reader.mjs";
+import { api, fc, loaded, reader, sound, until } from "./reader.mjs";
 
 const SENTENCE = "8 vCPU and 32 GB RAM in Germany under 100 euros, GDPR";
 const CHIPS = ["vCPU: ≥ 8", "RAM: ≥ 32 GB", "Data stored only in: Germany", "Monthly cost: ≤ 100 EUR"];
@@ -13,11 +13,9 @@ const hasChips = (page, labels) =>
   until(async () => (await chipsOf(page)) === [...labels].sort().join("; "), `the chips are not ${labels}`);
 const says = (page, text) => page.locator("main").getByText(text).first().waitFor();
 
-/** The same steps for both pages. A chip and a link are buttons only with JavaScript. */
 async function buyer(javaScriptEnabled, size) {
   const { page, open, close } = await reader({ javaScriptEnabled, size });
-  const visit = (at) => (javaScriptEnabled ? open(at) : page.goto(base + at));
-  const click = (name) => page.getByRole(javaScriptEnabled ? "button" : "link", { name }).click();
+  const click = (name) => page.getByRole("link", { name }).click();
   const box = page.getByRole("searchbox");
   const type = async (text) => {
     await box.fill(text);
@@ -29,16 +27,16 @@ async function buyer(javaScriptEnabled, size) {
     await says(page, /\d+ match(es)? the rest/);
   };
   const openFilters = async () => {
-    const closed = page.locator(":is(.narrow, .plain-filters):not([open]) > summary");
-    if (await closed.count()) await closed.click();
+    const closed = page.locator(".narrow:not([open]) > summary");
+    if (await closed.isVisible()) await closed.click();
   };
   const ram = page.getByLabel("RAM (GB)");
 
-  await visit("/");
+  await open("/");
   await type(SENTENCE);
   await shows(CHIPS);
   assert.equal(parameter(page, "q"), SENTENCE);
-  assert.equal(await page.locator("select#sort, select[name=sort]").inputValue(), "monthly");
+  assert.equal(await page.locator("#sort :checked").textContent(), "lowest monthly cost");
   if (javaScriptEnabled) await sound(page, `sentence-${size}`);
   await openFilters();
   assert.equal(await ram.inputValue(), "32");
@@ -63,11 +61,11 @@ async function buyer(javaScriptEnabled, size) {
   await click("Some data stored in: Germany");
   await shows([...CHIPS.slice(0, 2), "Some data stored in: Germany", ...CHIPS.slice(3)]);
 
-  await visit(`/search?q=${encodeURIComponent("8 vCPU in Germany, GDPR")}`);
+  await open(`/search?q=${encodeURIComponent("8 vCPU in Germany, GDPR")}`);
   await click("Remove vCPU: ≥ 8");
   await shows(["Data stored only in: Germany"]);
 
-  await visit(`/search?q=${encodeURIComponent(SENTENCE)}`);
+  await open(`/search?q=${encodeURIComponent(SENTENCE)}`);
   await click("Search for these words instead");
   await hasChips(page, []);
   assert.equal(parameter(page, "interpret"), "false");
@@ -78,7 +76,7 @@ async function buyer(javaScriptEnabled, size) {
   await page.locator(".blocking .chip", { hasText: "Monthly cost" }).click();
   await hasChips(page, ["vCPU: ≥ 8", "RAM: ≥ 32 GB", "Near this town: Leipzig (within 50 km, in any country)"]);
 
-  await visit(`/search?q=${encodeURIComponent("arch:arm64 unstated:arch")}`);
+  await open(`/search?q=${encodeURIComponent("arch:arm64 unstated:arch")}`);
   await says(page, "These offers are not known to meet your filter");
   await click("Remove Architecture: not stated");
   await hasChips(page, ["Architecture: arm64"]);

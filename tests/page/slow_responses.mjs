@@ -1,32 +1,44 @@
 /* A response that arrives late does not undo what the user did while waiting for it. */
+import assert from "node:assert/strict";
 import { loaded, ok, reader } from "./reader.mjs";
 
-/* Holds back the requests that match, and returns the function that lets them through. */
-async function hold(page, pattern) {
-  let release;
-  const released = new Promise((done) => { release = done; });
-  await page.route(pattern, (route) => released.then(() => route.fallback()));
-  return release;
+/* Holds back the searches. `asked` resolves at the first of them, and `release` lets them through. */
+async function holdSearches(page) {
+  const [asked, released] = [Promise.withResolvers(), Promise.withResolvers()];
+  await page.route(/\/search\?/, async (route) => {
+    asked.resolve();
+    await released.promise;
+    await route.fallback();
+  });
+  return { asked: asked.promise, release: released.resolve };
 }
 
-async function menuStaysOpen() {
+async function typingGoesOn() {
   const { page, open, close } = await reader();
-  await open("/check");
-  const release = await hold(page, "**/v1/nodes?*");
-  await page.locator("#top a[data-section=federation]").click();
-  await page.locator(".menu summary").click();
+  const box = page.locator("#query");
+  await open("/search?q=ly");
+  const { asked, release } = await holdSearches(page);
+  await box.press("End");
+  await page.keyboard.type("o");
+  await asked;
+  await page.keyboard.type("n");
+  await page.keyboard.press("Home");
+  await page.keyboard.type("gp");
   release();
+  await page.waitForURL(/q=gplyon/);
   await loaded(page);
-  ok(await page.locator(".menu a[data-section=changes]").isVisible(), "a view that arrives late closes the menu");
+  await page.keyboard.type("u ");
+  assert.equal(await box.inputValue(), "gpu lyon");
+  await page.waitForURL(/q=gpu\+lyon/);
   await close();
 }
 
 async function hitKeepsFocus() {
   const { page, open, close } = await reader();
   await open("/search?q=lyo");
-  const release = await hold(page, /\/v1\/search\?/);
+  const { asked, release } = await holdSearches(page);
   await page.locator("#query").fill("lyon");
-  await page.waitForURL(/q=lyon/);
+  await asked;
   await page.keyboard.press("ArrowDown");
   release();
   await loaded(page);
@@ -35,6 +47,6 @@ async function hitKeepsFocus() {
 }
 
 export async function slowResponses() {
-  await menuStaysOpen();
+  await typingGoesOn();
   await hitKeepsFocus();
 }
