@@ -39,9 +39,9 @@ enum { MCP_HITS_MAX = 50 };
     {.name = (field), .description = "Filter by " meaning ".", .parameter = (field)},
 #define BARE_RANGE(id, field, ...) {.name = (field), .parameter = (field)},
 
-static const char *const orders[] = {"best",   "modified", "-modified", "newest",
-                                     "oldest", "name",     "-name",     "price",
-                                     "-price", "monthly",  "-monthly",  nullptr};
+static const char *const orders[] = {"best",     "modified", "-modified", "newest", "oldest",
+                                     "name",     "-name",    "price",     "-price", "monthly",
+                                     "-monthly", "per-vcpu", "per-gb",    nullptr};
 static const char *const collapses[] = {"service", "provider", nullptr};
 static const char *const facets[] = {FC_FACET_TABLE(FC_FACET_NAME) nullptr};
 

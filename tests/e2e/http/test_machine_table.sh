@@ -16,6 +16,9 @@ rows() { # [PARAMETER=VALUE...]: writes the text of each row to "out"
     grep '^<tr><td class="provider"' out | sed 's/<[^>]*>/ /g; s/  */ /g' >rows.txt || true
     mv rows.txt out
 }
+follow() { # the first link that has this text in its tag
+    page "$(grep -o '<a [^>]*>' out | grep -F -- "$1" | sed -n '1s/.*href="\([^"]*\)".*/\1/p' | sed 's/&amp;/\&/g')"
+}
 lacks() { ! grep -q -- "$1" out || fail "\"$1\" is in: $(cat out)"; }
 at_terminal() { # WIDTH ARGUMENT...
     python3 -c 'import pty, sys; pty.spawn(sys.argv[1:])' sh -c "stty cols $1; exec \"\$@\"" sh \
@@ -70,27 +73,73 @@ columns() {
 
 named() {
     rows q=k7.large
-    said 'k7.large .*1 more .*€30'
+    head -1 out | grep -q '€30' || fail "the named size is not first: $(cat out)"
     rows 'q=Cedar k7.large vcpu:4'
     said '€30'
     rows 'q=k7.large OR Lynx'
     said '€30'
     said Lynx
-    page /search q=vcpu:4
-    page "$(sed -n 's/.*class="siblings"[^>]*href="\([^"]*\)".*/\1/p' out | sed 's/&amp;/\&/g')"
-    [ "$(grep -c '<li><a [^>]*class="chip"' out)" = 2 ] || fail "\"1 more\" does not add one chip: $(cat out)"
-    said '€22'
-    said '€30'
+}
+
+# The names of the rows, in their order.
+names_are() { # NAMES PARAMETER=VALUE...
+    page /search "${@:2}"
+    local names
+    names=$(sed -n 's/.*class="name" title="\([^"]*\)".*/\1/p' out | paste -sd ,)
+    [ "$names" = "$1" ] || fail "${*:2} gives $names, and not $1"
+}
+
+sorted() {
+    local all='q=vcpu:>=4'
+    names_are 'k7.large lite,Lynx,k7.large,Heron,=Porto' "$all"
+    names_are 'Lynx,Heron,=Porto,k7.large lite,k7.large' "$all" sort=-ram
+    names_are 'Lynx,k7.large lite,k7.large,Heron,=Porto' "$all" sort=per-vcpu
+    said 'class="per-vcpu[^>]*aria-sort="ascending"'
+    names_are 'k7.large,k7.large lite,=Porto,Heron,Lynx' "$all" sort=-per-gb
+    names_are '=Porto,Heron,k7.large lite,Lynx,k7.large' "$all" sort=-site
+    names_are 'Heron,=Porto,k7.large lite,Lynx,k7.large' "$all" sort=provider
+    [ "$(search 'vcpu:>=4 sort:per-vcpu' | jq -r '.hits[0].name.text')" = Lynx ] || fail "the API's order"
+}
+
+hourly() {
+    rows "q=$big" per=hour
+    said 'Heron.* €0.1000 '
+    said 'Porto.*≈ €0.1205 USD 0.1507 '
+}
+
+# One provider has more machines than the page has rows.
+filled() {
+    { echo ID,Type,Title,Provider,vCPU,RAM,Price && seq 30 | sed 's|.*|w&,Service,W&,Willow AB,96,& GB,& EUR/month|'; } |
+        import_offers
+    eventually 30 test "$(search vcpu:96 | jq .total)" = 30
+    names_are "$(seq -f W%g 20 | paste -sd ,)" q=vcpu:96
+    follow 'class="siblings"'
+    [ "$(grep -c '<li><a [^>]*class="chip"' out)" = 2 ] || fail "\"10 more\" does not add one chip: $(cat out)"
+    page /search q=vcpu:96
+    follow 'download href="/search/all.csv'
+    [ "$(wc -l <out)" = 31 ] || fail "the export is not of all matches: $(cat out)"
+    page /provider 'id=Willow AB'
+    [ "$(grep -c '<td class="provider"' out)" = 20 ] || fail "the provider's page has no table: $(cat out)"
 }
 
 download() {
-    page /search 'q=at least 4 vCPU'
-    page "$(sed -n 's/.*href="\(.search.csv[^"]*\)".*/\1/p' out | sed 's/&amp;/\&/g')"
+    page /search "q=$big" column=per-gb currency=USD sort=-monthly
+    follow /search/table.csv
+    said 'Provider,Name,vCPU,RAM (GB),Disk (GB),Site,Monthly cost (USD),Per GB of RAM (USD),Marks,Link'
+    said "^Birch.*,'=Porto,8,32,60,Porto (PT),110.00,3.44,"
+    [ "$(cut -d , -f 2,7 out | sed 1d | paste -sd ' ')" = "'=Porto,110.00 Heron,91.25 Lynx,30.00" ] ||
+        fail "not the page's rows: $(cat out)"
+    page /search "q=$big" lang=de
+    follow /search/table.csv
+    said '^Cedar Oy;Lynx;16;64;320;.*;"24,00";.*ARM'
+    page /search "q=$big"
+    follow /search/all.json
+    [ "$(jq -r '[.hits[].name.text] | join(" ")' out)" = 'Lynx Heron =Porto' ] || fail "the JSON export: $(cat out)"
+
+    page /search.csv 'q=vcpu:>=4' currency=EUR
     [ "$(wc -l <out)" = 6 ] || fail "not every match: $(cat out)"
     said '^Lynx,Cedar Oy,24.00,EUR,24.00,EUR,.*ARM · shared cores.*,16,64,320,'
     said "^'=Porto,.*,110.00,USD,88.00,EUR,"
-    page /search q=arch:arm64 currency=CHF
-    said 'search.csv?[^"]*CHF'
     page /search.csv q=arch:arm64 lang=de
     said '^Lynx;Cedar Oy;"24,00";EUR'
     page /search.csv vcpu_min=many
@@ -120,7 +169,7 @@ terminal() {
     said '^Cedar Oy  *Lynx  *16  64 GB  320 GB  Helsinki (FI)  *€24.00  ARM, shared cores, copy'
     said 'Porto.*≈ €88.00  USD 110'
     said '^All rows: excl. VAT'
-    said '≈ USD: rate 1.25 of .*signed by'
+    said '≈ USD: rate 1 EUR = 1.25 USD of .*signed by'
     for width in 80 60; do
         at_terminal $width "$big currency:EUR"
         said 'Lynx.* 16  64 GB.*€24'
@@ -167,4 +216,4 @@ CSV
     lacks '\(Oak\|Yew\).*owners'
 }
 
-for part in ${PART:-marks columns named download csv_at_the_command_line terminal inherited owners}; do "$part"; done
+for part in ${PART:-marks columns named sorted hourly download csv_at_the_command_line terminal inherited owners filled}; do "$part"; done

@@ -423,7 +423,8 @@ void fc_page_filter_form(const struct fc_page_search *search)
         fc_search_parameters_add(&form.values, fc_http_query_string(page->call));
     fc_page_put(page,
                 "<details class=\"narrow\" id=\"narrow\"%s><summary>{search.narrow}</summary>"
-                "<form id=\"filters\" class=\"facets\" aria-label=\"{search.narrow}\" action=\"%s/search\" data-swap>\n",
+                "<form id=\"filters\" class=\"facets\" aria-label=\"{search.narrow}\" "
+                "action=\"%s/search\" data-swap>\n",
                 search->reading ? "" : " open", page->root);
     put_hidden(&form, "q", 0);
     put_hidden(&form, "interpret", 0);

@@ -1,4 +1,4 @@
-/* Countries and days as readers say them. */
+/* Names, days and sizes as readers say them. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -9,8 +9,10 @@
 #include <stdio.h>
 
 #include "node/control/i18n/locale.h"
+#include "node/control/i18n/term_label.h"
 #include "node/control/i18n/title.h"
-#include "node/http/html/values.h"
+#include "node/control/rows/gpu_name.h"
+#include "node/http/html/text.h"
 
 static const struct fc_words *in(const char *language)
 {
@@ -78,10 +80,56 @@ static void sizes_are_rounded(void **state)
                  {999499, "999\u00a0kB"}, {52400, "52\u00a0kB"}, {UINT64_MAX, "18\u00a0EB"}};
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct fc_buf out = {};
-        fc_html_size(&(struct fc_value_writer){&out, in("de"), "de", nullptr}, cases[i].bytes);
-        assert_text(&out, cases[i].told);
+        struct fc_html_page page = {.words = in("de")};
+        assert_string_equal(fc_page_bytes(&page, cases[i].bytes), cases[i].told);
+        fc_page_finish(&page);
     }
+}
+
+static void counts_have_their_plural(void **state)
+{
+    static const struct {
+        const char *language;
+        uint64_t count;
+        const char *category;
+    } cases[] = {{"en", 1, "one"},     {"en", 0, "other"},  {"fr", 0, "one"},
+                 {"pl", 22, "few"},    {"pl", 12, "many"},  {"sl", 102, "two"},
+                 {"lv", 1011, "zero"}, {"lt", 10021, "one"}};
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
+        assert_string_equal(fc_locale_plural(in(cases[i].language), cases[i].count),
+                            cases[i].category);
+}
+
+static void gpus_are_named_with_their_maker(void **state)
+{
+    static const char *const cases[][2] = {{"l4", "NVIDIA L4"},
+                                           {"a100-80gb", "NVIDIA A100 80GB"},
+                                           {"rtx-4000-ada", "NVIDIA RTX 4000 Ada"},
+                                           {"mi300x", "AMD MI300X"},
+                                           {"z9", "Z9"}};
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct fc_buf out = {};
+        fc_gpu_name_append(fc_span_str(cases[i][0]), &out);
+        assert_text(&out, cases[i][1]);
+    }
+}
+
+static void only_well_known_terms_are_translated(void **state)
+{
+    static const char *const cases[][2] = {{"http://purl.org/dc/terms/license", "Lizenz"},
+                                           {"https://a.example/license", "License"},
+                                           {"https://a.example/ns#hasSLAOffer", "HasSLAOffer"},
+                                           {"gx:serviceScope", "Service scope"}};
+    struct fc_buf out = {};
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        fc_term_label_property(in("de"), cases[i][0], nullptr, &out);
+        assert_text(&out, cases[i][1]);
+    }
+    fc_term_label_class(in("en"), "dcat:Dataset", &out);
+    assert_text(&out, "Data set");
 }
 
 static void an_identifier_is_not_a_providers_name(void **state)
@@ -105,6 +153,9 @@ int main(void)
         cmocka_unit_test(countries_have_names),
         cmocka_unit_test(days_are_told),
         cmocka_unit_test(sizes_are_rounded),
+        cmocka_unit_test(counts_have_their_plural),
+        cmocka_unit_test(gpus_are_named_with_their_maker),
+        cmocka_unit_test(only_well_known_terms_are_translated),
         cmocka_unit_test(an_identifier_is_not_a_providers_name),
     };
     return cmocka_run_group_tests(tests, nullptr, nullptr);

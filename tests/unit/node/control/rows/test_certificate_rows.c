@@ -192,12 +192,13 @@ static void the_words_of_a_register_stay_text(void **state)
     (void)state;
     row.service = row.scope = row.issuer_name = "<img>";
     struct fc_fact_rows rows = rows_of(&(struct fc_description){.attestations = {&row, 1}}, false);
-    fc_page_key_facts(&page, &rows);
-    fc_page_card_certificates(&page, &rows);
+    const struct fc_fact_row *labels = fc_fact_row_named(&rows, "labels");
+    fc_page_fact(&page, labels);
+    fc_page_certificate(&page, &labels->card_items[0]);
     assert_false(fc_span_contains(fc_buf_span(&page.main), "<img>"));
     assert_true(fc_span_contains(fc_buf_span(&page.main), "scope: &lt;img&gt;"));
     assert_true(fc_span_contains(fc_buf_span(&page.main), "href=\"/below/entry/0000"));
-    fc_buf_finish(&page.main);
+    fc_page_finish(&page);
     fc_fact_rows_finish(&rows);
 }
 

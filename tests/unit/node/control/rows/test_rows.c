@@ -106,6 +106,14 @@ static void periods_are_in_words(void **state)
 
 static void rows_become_markup(void **state)
 {
+    static const char *const wanted[][2] = {
+        {"contact", "<div>C</div><div><a rel=\"nofollow\" "
+                    "href=\"mailto:c%26cc%3Dd@a.example\">c&amp;cc=d@a.example</a></div>"},
+        {"terms", "javascript:go()"},
+        {"conditions",
+         "<div>Nutzung nur in: Europäische Union und Norwegen</div><div>kein Weiterverkauf</div>"},
+        {"valid_until", "2. Januar 2027"},
+        {"themes", "R&amp;D"}};
     struct fc_document document;
     struct fc_html_page page = {.words = fc_words_choose("de"), .root = ""};
     (void)state;
@@ -117,16 +125,12 @@ static void rows_become_markup(void **state)
              "'rightOperand':['EU','NO']}}}",
              &document);
     struct fc_fact_rows rows = rows_of(&document.about, "de");
-    fc_page_facts(&page, &document.about, &rows, fc_span(nullptr, 0), fc_span(nullptr, 0));
-    assert_text(&page.main, "<dl class=\"facts card\">\n"
-                            "<dt>Kontakt</dt><dd>C<br><a rel=\"nofollow ugc noreferrer noopener\" "
-                            "href=\"mailto:c%26cc%3Dd@a.example\">c&amp;cc=d@a.example</a></dd>\n"
-                            "<dt>Bedingungen</dt><dd>javascript:go()</dd>\n"
-                            "<dt>Nutzungsregeln</dt><dd>Nutzung nur in: Europäische Union und "
-                            "Norwegen<br>kein Weiterverkauf</dd>\n"
-                            "<dt>Gültig bis</dt><dd>2. Januar 2027</dd>\n"
-                            "<dt>Themen</dt><dd>R&amp;D</dd>\n"
-                            "</dl>\n");
+    for (size_t i = 0; i < sizeof wanted / sizeof wanted[0]; i++) {
+        fc_page_row_value(&page, fc_fact_row_named(&rows, wanted[i][0]));
+        assert_true(fc_span_contains(fc_buf_span(&page.main), wanted[i][1]));
+    }
+    assert_false(fc_span_contains(fc_buf_span(&page.main), "href=\"javascript"));
+    fc_page_finish(&page);
     assert_row(&document.about, "de", "locations", "Finnland, Irland und Malta");
     fc_fact_rows_finish(&rows);
     fc_document_finish(&document);

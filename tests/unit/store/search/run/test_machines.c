@@ -28,7 +28,7 @@ struct trial {
     struct fc_test_party other;
     struct offer offers[OFFERS];
     uint64_t rng;
-    unsigned arrivals;
+    unsigned arrivals, fill_to;
     unsigned hits[OFFERS], more[OFFERS], distances[OFFERS], hit_count; /* of the last search */
     uint64_t total, stated[FC_ATTRIBUTES];
 };
@@ -133,6 +133,7 @@ static void search(struct trial *trial, struct fc_span text, enum fc_collapse co
         fc_query_init(&query);
         query.limit = PAGE;
         query.collapse = collapse;
+        query.fill_to = trial->fill_to;
         query.attributes = FC_ATTRIBUTES_ALL;
         query.cursor = previous ? previous->next : (struct fc_span){};
         assert_ok(fc_query_parse(&query, text, &fault));
@@ -236,9 +237,51 @@ static void check_hits(const struct trial *trial, const bool *matches, enum fc_c
 static void check_order(const struct trial *trial, unsigned attribute, bool descends)
 {
     for (unsigned i = 1; is_quantity(attribute) && i < trial->hit_count; i++) {
-        const unsigned before = trial->offers[trial->hits[i - 1]].values[attribute];
-        const unsigned after = trial->offers[trial->hits[i]].values[attribute];
+        const struct offer *first = &trial->offers[trial->hits[i - 1]],
+                           *second = &trial->offers[trial->hits[i]];
+        const unsigned before = first->values[attribute], after = second->values[attribute];
         assert_true(descends ? before >= after : before - 1 <= after - 1); /* UNSTATED comes last */
+        assert_true(before != after || first->euros - 1 <= second->euros - 1);
+    }
+}
+
+static void check_unit_cost_order(struct trial *trial, const char *text,
+                                  enum fc_attribute attribute, int direction)
+{
+    double before = -INFINITY;
+    search(trial, fc_span_str(text), FC_COLLAPSE_NONE);
+    assert_int_equal(trial->hit_count, OFFERS);
+    for (unsigned i = 0; i < OFFERS; i++) {
+        const struct offer *offer = &trial->offers[trial->hits[i]];
+        const bool is_known = offer->euros != UNSTATED && offer->values[attribute] != UNSTATED;
+        const double cost =
+            is_known ? (double)direction * offer->euros / offer->values[attribute] : INFINITY;
+        assert_true(before <= cost);
+        before = cost;
+    }
+}
+
+/* Six groups of about 25 offers share the rows evenly, and each lists its best ones. */
+static void check_filling(struct trial *trial)
+{
+    enum { GROUPS = 2 * PROVIDERS, EACH = 3 };
+    bool is_listed[OFFERS] = {};
+    unsigned more = 0;
+    trial->fill_to = (GROUPS * (EACH + 1)) - 1;
+    search(trial, fc_span_str("kind:service sort:monthly"), FC_COLLAPSE_PROVIDER);
+    trial->fill_to = 0;
+    assert_int_equal(trial->hit_count, GROUPS * EACH);
+    for (unsigned i = 0; i < trial->hit_count; i++) {
+        is_listed[trial->hits[i]] = true;
+        more += trial->more[i];
+    }
+    assert_int_equal(trial->hit_count + more, OFFERS);
+    for (unsigned i = 0; i < OFFERS; i++) {
+        unsigned better = 0;
+        for (unsigned k = 0; k < OFFERS; k++)
+            better += is_same_group(trial, FC_COLLAPSE_PROVIDER, i, k) &&
+                      is_preferred(&trial->offers[k], &trial->offers[i]);
+        assert_int_equal(is_listed[i], better < EACH);
     }
 }
 
@@ -275,6 +318,9 @@ static void check_queries(struct trial *trial)
 {
     for (unsigned i = 0; i < QUERIES; i++)
         check_random_query(trial, i);
+    check_unit_cost_order(trial, "kind:service sort:per-vcpu", FC_ATTRIBUTE_VCPU, 1);
+    check_unit_cost_order(trial, "kind:service sort:-per-gb", FC_ATTRIBUTE_RAM, -1);
+    check_filling(trial);
 }
 
 static void random_machines_agree_with_a_scan(void **state)
