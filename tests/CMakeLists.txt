@@ -65,6 +65,8 @@ foreach(source ${fuzzers})
 endforeach()
 
 # e2e/*/test_*.sh drive the real program, with the help of these tools.
+add_executable(add_members tools/add_members.c bench/offers.c)
+target_link_libraries(add_members PRIVATE fc_test_support)
 add_executable(age_index tools/age_index.c)
 target_link_libraries(age_index PRIVATE fc_store fc_lmdb)
 add_executable(print_context tools/print_context.c)
@@ -101,9 +103,10 @@ foreach(script ${scripts})
     if(short MATCHES "^(dsp_statements|edc_crawl|ldes|source_dataspace)$")
         list(APPEND labels data)
     endif()
-    fc_add_script(e2e_${name} ${script} NEEDS age_index large_pages print_context skew
+    fc_add_script(e2e_${name} ${script} NEEDS add_members age_index large_pages print_context skew
                   withholding_hub LABELS ${labels}
-                  ENVIRONMENT AGE_INDEX=$<TARGET_FILE:age_index> SKEW=$<TARGET_FILE:skew>
+                  ENVIRONMENT ADD_MEMBERS=$<TARGET_FILE:add_members>
+                              AGE_INDEX=$<TARGET_FILE:age_index> SKEW=$<TARGET_FILE:skew>
                               WITHHOLDING_HUB=$<TARGET_FILE:withholding_hub>
                               LARGE_PAGES=$<TARGET_FILE:large_pages>
                               PRINT_CONTEXT=$<TARGET_FILE:print_context>)
@@ -260,8 +263,6 @@ fc_add_test(bench_peers_machines LABELS all NEEDS fedcat PACKAGES postgresql
             COMMAND ${here}/bench/peers machines --sizes 200 --rounds 1 --only fedcat,postgresql)
 fc_add_test(million_entries COMMAND ${here}/bench/large --offers 1000000 LABELS nightly
             NEEDS fedcat TIMEOUT 3600)
-add_executable(add_members tools/add_members.c bench/offers.c)
-target_link_libraries(add_members PRIVATE fc_test_support)
 fc_add_test(bench_members COMMAND ${here}/bench/members --members 100 LABELS nightly
             NEEDS fedcat add_members ENVIRONMENT FEDCAT_BUILD=${PROJECT_BINARY_DIR})
 fc_add_test(debian_13 COMMAND ${here}/tools/fresh_debian trixie

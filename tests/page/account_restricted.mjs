@@ -57,18 +57,34 @@ test("a reader finds, reads and checks a restricted offer until the token is rev
   assert.doesNotMatch(kept, new RegExp(`zebrafish|${address.slice(-64)}`, "i"));
 
   const meta = await page.evaluate(async (at) => (await fetch(at)).json(), `/v1/participants/${node.participant}/entries/${address.slice(-64)}/meta`);
-  await page.evaluate((at) => { history.pushState({}, "", at); dispatchEvent(new Event("popstate")); }, `/entry/${node.participant}/${meta.encrypted.key_hash}`);
+  await page.goto(`${node.url}/entry/${node.participant}/${meta.encrypted.key_hash}`);
   await page.waitForURL(address);
+
+  /* A link from another site arrives without the cookie. */
+  const comparison = `${node.url}/compare?e=${node.participant}.${address.slice(-64)}`;
+  for (const at of [address, comparison, `${node.url}/search?q=cluster`]) {
+    await page.route("http://elsewhere.example/", (route) => route.fulfill({ contentType: "text/html", body: `<a href="${at}">Offer</a>` }));
+    await page.goto("http://elsewhere.example/");
+    await page.getByRole("link").click();
+    await page.locator("main :is(h1, h2, th)", { hasText: "Zebrafish" }).waitFor();
+    assert.match((await page.reload()).headers()["cache-control"], /no-store/);
+  }
+  for (const name of ["All matches (CSV)", "For programs (JSON)"]) {
+    const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("link", { name }).click()]);
+    assert.match(readFileSync(await file.path(), "utf8"), /Zebrafish/);
+  }
+  for (const at of [comparison, comparison.replace("?", ".csv?"), `${node.url}/search/all.csv?q=cluster`])
+    assert.doesNotMatch(await (await fetch(at)).text(), /Zebrafish/);
 
   const plain = await f.newPage({ javaScriptEnabled: false, storageState: await page.context().storageState() });
   await plain.goto(address);
-  assert.match(await plain.locator("body").innerText(), /anna[^]*Zebrafish cluster[^]*Restricted/);
+  assert.match(await plain.locator("body").innerText(), /anna[^]*Restricted[^]*Zebrafish cluster/);
 
   node.run("token", "revoke", "anna");
   await page.locator("#top nav a[href$='/']").click();
   await user.waitFor({ state: "detached" });
   await page.goto(address);
-  await page.locator("main [role=alert]").waitFor();
+  await page.getByRole("heading", { name: "There is nothing here" }).waitFor();
   assert.doesNotMatch(await page.content(), /zebrafish/i);
 });
 

@@ -14,6 +14,7 @@ import { contested, frozen } from "./feeds.mjs";
 import { changesInWords, earlierChanges, hiddenTitles, homeLine, keyHash, largeMap, longChanges, pulses } from "./gossip.mjs";
 import { home } from "./home.mjs";
 import { likeness } from "./likeness.mjs";
+import { oneRenderer } from "./one_renderer.mjs";
 import { compared, heard, inForcedColours, onPaper } from "./otherwise.mjs";
 import { denseTable } from "./dense_table.mjs";
 import { currencies, machines } from "./machines.mjs";
@@ -377,6 +378,7 @@ const parts = {
   attestations: [attestations],
   machines: [machines, currencies],
   table: [denseTable],
+  renderer: [oneRenderer],
   sentences: [sentences],
   home: [home],
   gossip: [homeLine, largeMap, changesInWords, pulses, hiddenTitles, earlierChanges, longChanges],
