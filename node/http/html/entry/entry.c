@@ -13,6 +13,7 @@
 #include "node/http/html/entry_times.h"
 #include "node/http/html/pages.h"
 #include "node/http/html/search/hit.h"
+#include "node/http/html/search/listing.h"
 #include "node/http/html/verdicts.h"
 #include "node/http/server/views.h"
 #include "store/core/record/restricted.h"

@@ -5,6 +5,7 @@
  * "id" is the provider's IRI or name. */
 #include "node/http/html/entry/provenance.h"
 #include "node/http/html/pages.h"
+#include "node/http/html/search/listing.h"
 #include "node/http/html/search/results.h"
 #include "node/http/server/views.h"
 #include "store/util/json/members.h"

@@ -4,6 +4,7 @@
 #include "node/control/search/csv.h"
 #include "node/http/html/pages.h"
 #include "node/http/html/search/export.h"
+#include "node/http/html/search/listing.h"
 #include "node/http/html/search/machine_table.h"
 #include "node/http/server/views.h"
 

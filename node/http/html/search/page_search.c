@@ -6,7 +6,6 @@
 #include "node/control/rows/machine_columns.h"
 #include "node/control/search/page_defaults.h"
 #include "node/control/search/typing.h"
-#include "node/http/html/search/listing.h"
 #include "store/search/parse/machine_ranges.h"
 
 /* -- reading ----------------------------------------------------------------------------------- */
@@ -146,64 +145,6 @@ bool fc_page_search_is_home(const struct fc_page_search *search)
 {
     return fc_page_search_is_empty(search) && parameter(search, "sort").len == 0 &&
            parameter(search, "cursor").len == 0;
-}
-
-/* -- running ----------------------------------------------------------------------------------- */
-
-static enum fc_err run_query(struct fc_page_search *search)
-{
-    struct fc_query *query = &search->query;
-    enum fc_err err = fc_readable_search(&search->readable, query, &search->result);
-    if (err != FC_OK && query->cursor.len > 0) { /* the index was rebuilt: begin again */
-        query->cursor = fc_span(nullptr, 0);
-        err = fc_readable_search(&search->readable, query, &search->result);
-    }
-    return err == FC_OK ? fc_listing_read(search) : err;
-}
-
-static bool has_room_to_fill(const struct fc_page_search *search)
-{
-    const struct fc_query_result *result = search->result;
-    return search->is_table && search->query.fill_to == 0 && search->query.cursor.len == 0 &&
-           result->hit_count < FC_PAGE_ROWS && result->hit_count < result->total;
-}
-
-static void drop_result(struct fc_page_search *search)
-{
-    fc_listing_finish(search);
-    fc_query_result_destroy(search->result);
-    search->result = nullptr;
-}
-
-enum fc_err fc_page_search_run(struct fc_page_search *search)
-{
-    enum { HOME_CANDIDATES = 100 };
-    struct fc_query *query = &search->query;
-    if (fc_page_search_is_home(search))
-        query->limit = HOME_CANDIDATES;
-    /* A search by size finds machines. Of any other, only its hits can tell. */
-    if (fc_query_collapse(query) == FC_COLLAPSE_PROVIDER)
-        query->fill_to = FC_PAGE_ROWS;
-    enum fc_err err = run_query(search);
-    if (err == FC_OK && has_room_to_fill(search)) {
-        drop_result(search);
-        query->fill_to = FC_PAGE_ROWS;
-        err = run_query(search);
-    }
-    if (err != FC_OK) {
-        drop_result(search);
-        return err;
-    }
-    if (!search->text_order)
-        fc_search_parts_set_order(&search->reading->parts, query);
-    return FC_OK;
-}
-
-void fc_page_search_finish(struct fc_page_search *search)
-{
-    drop_result(search);
-    fc_search_reading_destroy(search->reading);
-    fc_search_parameters_finish(&search->parameters);
 }
 
 /* -- addresses --------------------------------------------------------------------------------- */

@@ -70,11 +70,6 @@ enum fc_err fc_page_search_read(struct fc_page_search *search, struct fc_html_pa
                                 const struct fc_readable *readable, struct fc_span query_string,
                                 enum fc_page_search_text manner);
 
-/* Runs the query, and reads the rows that the page lists. */
-enum fc_err fc_page_search_run(struct fc_page_search *search);
-
-void fc_page_search_finish(struct fc_page_search *search);
-
 /* Whether it has neither text nor a filter. */
 bool fc_page_search_is_empty(const struct fc_page_search *search);
 /* Whether it is the home page's: empty, and in no chosen order. */

@@ -6,6 +6,7 @@
 #include "node/http/html/search/chips.h"
 #include "node/http/html/search/filter_form.h"
 #include "node/http/html/search/filter_groups.h"
+#include "node/http/html/search/listing.h"
 #include "node/http/html/search/notes.h"
 #include "node/http/html/search/results.h"
 #include "node/http/html/search/value_label.h"
