@@ -46,7 +46,7 @@ async function aSentenceIsANewQuestion(javaScriptEnabled) {
 async function downloadsWhatItShows() {
   const { page, open, close } = await reader();
   await open(`${search(LARGE)}&column=per-vcpu`);
-  await page.getByLabel("Period").selectOption("hour");
+  await page.locator("#per").selectOption("hour");
   await page.locator("thead").getByText("Hourly cost").waitFor();
   await page.locator("thead").getByRole("link", { name: "vCPU", exact: true }).click();
   await page.waitForURL(/sort=/);

@@ -66,7 +66,7 @@ static void put_periods(struct fc_html_page *page, const struct fc_view_controls
 {
     fc_page_put(page,
                 "<select class=\"field\" id=\"per\" name=\"per\" form=\"%s\" "
-                "aria-label=\"{field.period}\"><option value=\"\">{field.monthly}</option>"
+                "aria-label=\"{field.price}\"><option value=\"\">{field.monthly}</option>"
                 "<option value=\"hour\"%s>{machines.hourly}</option></select>",
                 controls->form, controls->view->is_hourly ? " selected" : "");
 }

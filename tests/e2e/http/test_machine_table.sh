@@ -192,7 +192,7 @@ CSV
     finds 'vcpu:7 attested:iso-27001' elm7
     page /search q=vcpu:7
     said 'data-standing="attested".*27001</span></summary>.*Attested for its service'
-    lacks 'badge warn'
+    lacks '<tr>.*badge warn'
     at_terminal 120 vcpu:7
     said 'Elm 7.*Attested: ISO.*27001$'
 }

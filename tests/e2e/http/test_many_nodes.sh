@@ -12,6 +12,7 @@ cd "$SCRATCH"
     fc solo admit solo.app --key governor.key --submit --out solo.cert
 } >setup.log 2>&1
 "$ADD_MEMBERS" solo/store governor.key 1001 "$(date +%s%3N)"
+sed -i 's/^http:/http:\n  private: false/' solo/fedcat.yaml # no peer will tell it
 start solo
 eventually 60 grep -q 'answers at' solo.log
 site=$(sed -n 's/.*answers at //p' "$SCRATCH/solo.log" | tail -n 1)

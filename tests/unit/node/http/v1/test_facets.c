@@ -97,9 +97,9 @@ static void quantities_follow_the_table(void **state)
         "              \"items\": {\n                \"type\": \"string\"\n              }\n"
         "            },\n            \"explode\": true\n          },\n",
         (const char *)texts[0].data, "          {\n            \"name\": \"bbox\","));
-    assert_true(fc_golden_between(path, "\n                \"-monthly\"",
+    assert_true(fc_golden_between(path, "\n                \"-per-gb\"",
                                   (const char *)texts[1].data, "\n              ]"));
-    assert_true(fc_golden_between(path, "\n              \"-monthly\"", (const char *)texts[2].data,
+    assert_true(fc_golden_between(path, "\n              \"-per-gb\"", (const char *)texts[2].data,
                                   "\n            ]"));
     for (size_t i = 0; i < 3; i++)
         fc_buf_finish(&texts[i]);
