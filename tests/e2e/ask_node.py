@@ -40,5 +40,11 @@ def tool(name, **arguments):
     return result.get("structuredContent", {"hits": []})
 
 
+def entry_markup(hit):
+    """Without the cards of the provider's other offers."""
+    markup = fetch(hit["page"]).split("<main")[1]
+    return re.sub('aria-labelledby="others".*?</section>', ">", markup, flags=re.S)
+
+
 def text_of(markup):
-    return html.unescape(re.sub("<[^>]*>", " ", markup))
+    return html.unescape(re.sub("<[^>]*>", " ", re.sub("</?mark>", "", markup)))

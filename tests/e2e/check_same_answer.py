@@ -12,7 +12,7 @@ import sys
 from xml.etree import ElementTree
 
 import standing_answers
-from ask_node import api, command, fetch, same, text_of, tool, wrong
+from ask_node import api, command, entry_markup, fetch, same, text_of, tool, wrong
 from awkward_offers import MARKS, OFFERS
 
 NAMES = sorted(MARKS["offers"])
@@ -100,7 +100,7 @@ def page(hits):
     for name, card in by_name("search page", cards, text_of).items():
         check_text("search page", name, text_of(card.split("</ol>")[0]), False)
     for name, hit in hits.items():
-        check_text("entry page", name, text_of(fetch(hit["page"]).split("<main")[1]), True)
+        check_text("entry page", name, text_of(entry_markup(hit)), True)
 
 
 def v1(hits):

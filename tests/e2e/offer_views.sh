@@ -20,7 +20,7 @@ call_tool() { # NAME ARGUMENTS
 
 table() { main_of "/search?q=key:$base/$1"; } # for what is no machine, its card
 card() { hit "$1" | jq -r '.rows[] | .card[]?, .card_items[]?.text'; }
-page() { main_of "$(hit "$1" | jq -r .page)"; }
+page() { main_of "$(hit "$1" | jq -r .page)" | sed '/aria-labelledby="others"/,/<\/section>/d'; }
 rows() { ask "$(hit "$1" | jq -r .href)/meta?rows=true" | jq -c .rows; }
 listed() { fc solo search "key:$base/$1"; }
 about() { fc solo get --about "$base/$1"; }

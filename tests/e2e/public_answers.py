@@ -32,6 +32,7 @@ VARYING_FIELDS = re.compile(
 )
 DIALLED_PEERS = re.compile(rb'\{[^{}]*"state":"dialling"[^{}]*\},?')
 OAI_TIMES = re.compile(rb"(<(?:responseDate|datestamp)>)[^<]*")
+AGES = re.compile(rb"\d+ (second|minute)s? ago|As of [^;]*;")
 METRIC_VALUES = re.compile(rb"^([^#].*) \S+$", re.M)
 
 
@@ -103,6 +104,7 @@ def masked(path, status, headers, body):
     steady = METRIC_VALUES.sub(rb"\1", body) if path == "/metrics" else body
     steady = VARYING_FIELDS.sub(rb"\1-", steady)
     steady = OAI_TIMES.sub(rb"\1-", steady)
+    steady = AGES.sub(b"-", steady)
     steady = DIALLED_PEERS.sub(b"", steady)
     varies = steady != body or path == "/v1/peers"
     skipped = CLOCK_HEADERS | ({"content-length", "etag"} if varies else set())

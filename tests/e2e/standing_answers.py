@@ -4,7 +4,7 @@ import re
 from urllib.parse import quote
 from xml.etree import ElementTree
 
-from ask_node import api, command, fetch, same, text_of, tool, wrong
+from ask_node import api, command, entry_markup, fetch, same, text_of, tool, wrong
 from standing_offers import BADGES, NEW_NAME, OFFERS, RESELLER, SITE, STRANGERS, wording
 
 QUERY = "name:depot kind:service"
@@ -143,7 +143,7 @@ def hits():
 
 def entries():
     for name, hit in v1_hits(QUERY):
-        check_markup("entry page", name, fetch(hit["page"]).split("<main")[1])
+        check_markup("entry page", name, entry_markup(hit))
         check_wording("get --about", name, command("get", "--about", SITE + name))
         check_description("get --json", name,
                           json.loads(command("get", "--json", SITE + name))["description"])

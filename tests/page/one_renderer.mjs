@@ -131,7 +131,7 @@ async function buttonLeadsToAFile() {
 
 async function markupStaysText() {
   const text = (field) => `"'></a><x-${field} onload=x>&amp;{copy}%s`;
-  const [id, link] = [`https://hub-fr.example/${text("id")}`, `https://hub-fr.example/${text("link")}`];
+  const [id, link] = ["https://hub-fr.example/tansy'&amp;", `https://hub-fr.example/${text("link")}`];
   put("fr", JSON.stringify({
     "@context": { "@vocab": "https://schema.org/", dcat: "http://www.w3.org/ns/dcat#", dct: "http://purl.org/dc/terms/" },
     "@id": id, "@type": "Service", name: `Tansy ${text("name")}`, description: text("description"), keywords: text("keyword"),

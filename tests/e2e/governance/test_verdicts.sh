@@ -104,7 +104,7 @@ says 'fix: Add dct:description' fc two violations "Operator of one"
 says 'and 1 more' fc one violations --limit 1
 page="$(url one)/entry/$id/${entry##*/}"
 says 'Nie spełnia reguł.*' curl -fsS "$page?lang=pl"
-says 'dct:title.*Brakuje wartości. Dodaj wartość.' curl -fsS "$page?lang=pl"
+says 'Zbiór danych › Tytuł.*Brakuje wartości. Dodaj wartość.' curl -fsS "$page?lang=pl"
 says 'Entries affected: 4' curl -fsS "$(url one)/participants/$id"
 says 'name="conforms" value="no" checked' curl -fsS "$(url one)/search?conforms=no"
 

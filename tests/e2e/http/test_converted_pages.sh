@@ -31,11 +31,11 @@ eventually 30 has_rates
 signed="Invented rates for the demo, signed by Hub"
 page /search q=vcpu:2
 said '≈ €88.00</td>.*>USD 110<'
-said "USD: rate 1.25 of .*$signed"
+said "USD: rate 1 EUR = 1.25 USD of .*$signed"
 said "exchange rates lack a currency"
-said "<option selected>EUR"
+said " selected>EUR"
 page /search q=backup
-said "≈ €8 (USD 10, rate 1.25 of "
+said "≈ €8 (USD 10, rate 1 EUR = 1.25 USD of "
 said "$signed"
 
 # The reader's choice comes first, then the budget's currency. Links carry it.

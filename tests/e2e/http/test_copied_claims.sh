@@ -46,7 +46,7 @@ is '' sources birch
 web_pages() { rows "$1" | jq -r '.[] | select(.name == "homepage") | [.items[].text] | join("|")'; }
 is https://alder.example/shop web_pages alder
 is '' sources mine
-shows page heron 'href="https://alder.example/imprint">https://alder.example/imprint</a> · Updated: 5 March 2024'
+shows page heron 'href="https://alder.example/imprint"' '>alder.example/imprint</a> · Updated: 5 March 2024'
 shows about heron 'according to  https://alder.example/imprint' 'Updated: March 5, 2024'
 
 # A restricted size cites a public service. Only its readers learn what a restricted service cites.

@@ -71,9 +71,9 @@ equal "$(json '[d["hits"][0][n] for n in ("modified", "formats")]' <"$SCRATCH/hi
     "['2024-02-03', ['CSV']]"
 get "$(json 'd["hits"][0]["page"]' <"$SCRATCH/hits")" >"$SCRATCH/out"
 has 'href="https://files.example/all"'
-has 'href="https://town.example/?a=1&amp;b" data-message="site.privacy"'
+has 'href="https://town.example/?a=1&amp;b">Privacy'
 has '<img src="/logo"'
-! grep -q 'href="file:\|site.imprint' "$SCRATCH/out" || fail "a link that must not be there"
+! grep -q 'href="file:\|>Imprint<' "$SCRATCH/out" || fail "a link that must not be there"
 get /logo | cmp - "$SCRATCH/solo/logo.svg"
 
 # /meta has the first files, and /v1/files continues where it ends.

@@ -28,5 +28,5 @@ done
 for view in table card listed; do
     [ "$($view bare | grep -o 'no disk included' | wc -l)" = 1 ] || fail "$view repeats itself: $($view bare)"
 done
-shows table slice '0.05 × a16'
-shows table half '0.5 × a16'
+shows table slice '0.05 × NVIDIA A16'
+shows table half '0.5 × NVIDIA A16'

@@ -70,7 +70,7 @@ group=$(api "vcpu_min=8&hosting=FR&collapse=auto&rows=true" '.hits[0].group')
 is "L12 L8 LG2" api "vcpu_min=8&collapse=auto&sort=monthly&$group" "$names"
 
 curl -s "$url/search?gpu-memory_min=80&near=Leipzig&near_km=300" >page
-for text in '<table class="machines">' '1 × h100' Falkenstein '€1,900' 'name="near" value="Leipzig"'; do
+for text in '<table class="machines">' '1 × NVIDIA H100' Falkenstein '€1,900' 'name="near" value="Leipzig"'; do
     grep -qF "$text" page || fail "the page lacks $text"
 done
 curl -s "$url/search?near=Leipzg" | grep -q 'town is not known' || fail "an unknown town has no note"

@@ -24,7 +24,7 @@ for _ in $(seq 30); do
     curl -s "http://$address$next" >out
 done
 grep -q 'no more results' out || fail "the last page does not say so"
-curl -s "http://$address/search?q=%22zok+qib%22" | grep 'Results: ≤ [0-9]' >/dev/null ||
+curl -s "http://$address/search?q=%22zok+qib%22" | grep 'at most [0-9,]* entries found' >/dev/null ||
     fail "the page has no total"
 
 # A price list in which every machine has both words, and the cheaper half lacks the phrase.

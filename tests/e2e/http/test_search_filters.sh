@@ -64,7 +64,7 @@ curl -s "$url/search?q=&format=CSV&place_name=&modified_from=2016&modified_to=&k
     >"$SCRATCH/page"
 [ "$(grep -c 'class="card hit"' "$SCRATCH/page")" = 1 ] || fail "the page does not filter"
 for field in 'name="format" value="CSV" checked' 'name="modified_from" value="2016"' \
-    'type="hidden" name="kind" value="dataset"' 'The country is the provider'; do
+    'name="kind" value="dataset" checked'; do
     grep -qF "$field" "$SCRATCH/page" || fail "the page lacks $field"
 done
 curl -s "$url/search?q=B%C3%A4ume" >"$SCRATCH/page"

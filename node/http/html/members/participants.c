@@ -3,6 +3,7 @@
 
 #include "node/http/html/member.h"
 #include "node/http/html/pages.h"
+#include "node/http/server/paging.h"
 #include "store/model/document/collation.h"
 #include "store/search/read/entry_counts.h"
 #include "store/util/text/words.h"
@@ -121,18 +122,20 @@ static void put_table(struct fc_html_page *page, struct fc_replica *replica,
     fc_search_counts_destroy(counts);
 }
 
-/* Returns the position behind the participant that the parameter "after" names, or 0. */
-static size_t first_position(const struct fc_http_call *call, const struct listed *list,
-                             size_t count)
+/* Returns the position behind the participant that the parameter "after" names. An unknown one
+ * gives an empty page, so that the list never starts again in silence. */
+static size_t first_position(struct fc_http_call *call, const struct listed *list, size_t count)
 {
     struct fc_span text;
     struct fc_hash after;
-    if (!fc_http_query(call, "after", &text) || !fc_span_unhex(text, after.b, sizeof after.b))
+    if (!fc_http_query(call, fc_paging_parameter(call), &text))
         return 0;
+    if (!fc_span_unhex(text, after.b, sizeof after.b))
+        return count;
     for (size_t i = 0; i < count; i++)
         if (fc_hash_eq(&list[i].id, &after))
             return i + 1;
-    return 0;
+    return count;
 }
 
 static void put_list(struct fc_html_page *page, struct fc_replica *replica, struct fc_span typed)
@@ -149,7 +152,7 @@ static void put_list(struct fc_html_page *page, struct fc_replica *replica, stru
     fc_page_put(page,
                 "<p class=\"muted count\" tabindex=\"-1\" data-said>%s</p>\n<div id=\"results\">",
                 fc_page_counted(page, "participants.count", count, nullptr));
-    if (count > 0) {
+    if (first < count) {
         put_table(page, replica, list + first, end - first);
     } else {
         fc_page_empty_begin(page, "search", "participants.none", "participants.none_text");
