@@ -73,9 +73,9 @@ async function namesStayInView() {
 }
 
 async function arrivesComplete() {
-  for (const viewport of [undefined, PHONE]) {
-    const { page, open, close } = await reader(viewport && { viewport });
-    const plain = await reader({ javaScriptEnabled: false, ...viewport && { viewport } });
+  for (const viewport of [{ width: 1440, height: 1200 }, PHONE]) {
+    const { page, open, close } = await reader({ viewport });
+    const plain = await reader({ javaScriptEnabled: false, viewport });
     const words = (it) => it.locator("main :is(h1, h2, th, .chip, .count):not([data-mount] *)").allTextContents();
     const requests = [];
     page.on("request", (request) => requests.push(request.url()));
@@ -87,7 +87,9 @@ async function arrivesComplete() {
         await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
         const observer = new PerformanceObserver(() => {});
         observer.observe({ type: "layout-shift", buffered: true });
-        return observer.takeRecords().flatMap((it) => it.sources.map(({ node }) => node?.outerHTML?.slice(0, 80)));
+        return observer.takeRecords().flatMap((it) => it.sources)
+          .filter(({ node }) => !node?.parentElement?.closest(".changes")) /* a live list is meant to move */
+          .map(({ node }) => node?.outerHTML?.slice(0, 80));
       });
       assert.deepEqual(moved, [], `${at} moves after its first paint`);
       await plain.open(at);

@@ -23,7 +23,7 @@ static void put_overview(struct fc_html_page *page, bool is_large)
         page,
         "<div class=\"overview needs-script\" data-mount=\"federation\" data-seconds=\"%s\">"
         "<figure class=\"map card\"><svg class=\"map\" viewBox=\"0 0 720 680\" "
-        "aria-hidden=\"true\"></svg></figure>"
+        "aria-hidden=\"true\"></svg><figcaption></figcaption></figure>"
         "<section class=\"stack\" aria-labelledby=\"latest\"><div class=\"row\"><h2 id=\"latest\">"
         "<a href=\"%s/changes\">{changes.title}</a></h2></div></section></div>\n",
         is_large ? "60" : "10", page->root);
