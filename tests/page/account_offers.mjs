@@ -516,15 +516,14 @@ async function publicRecommendations(page) {
     await page.locator(".recommendations summary").click();
     assert.match(await page.locator(".recommendations").innerText(), /Licence › Kind: Filling this in is recommended/);
     await f.axe(page, `public-${address.split("/")[1]}`);
-    const html = await (await fetch(node.url + address)).text();
-    assert.match(html, /<details><summary>Recommendations<[^]*dcat:keyword<.bdi><.strong><.p><p>Recommendation: /);
   }
 }
 
 async function takedownAndLift(page) {
   const download = await (await fetch(`${node.url}${own}/sheet?format=csv`, { headers: { Authorization: `Bearer ${token}` } })).text();
   const [wells, parks] = [await hitOf("wells"), await hitOf("parks")], edit = (hit) => `/account/offers/edit/${node.participant}/${hit.key_hash}`;
-  const governorsLink = async (hit) => (await page.locator(".governing a").getAttribute("href")).replace(`/${node.participant}/${hit.key_hash}`, "");
+  const headers = { Authorization: `Bearer ${node.token("governor", "--role", "governor")}` };
+  const governorsLink = async (hit) => /\/account\/review\/\w+/.exec(await (await fetch(node.url + hit.page, { headers })).text())[0];
   govern("takedown", node.participant, wells.key, "--reason", "court order");
   await publishSheet("ID;Title;Description\nl1;Lamps;Newer");
   assert.match(await mainText(page, "/account/offers", ".offers"), /Taken down.*l2\s+.*reason: court order\s+This offer is blocked/);

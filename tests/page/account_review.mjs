@@ -257,8 +257,8 @@ test("a governor proposes a takedown on an entry's page, and later lifts it", as
   const [hit] = (await call(first, `/v1/search?q=${encodeURIComponent('"Zbiór 7"')}`)).hits, address = `/entry/${hit.participant}/${hit.key_hash}`;
   const meta = () => call(third, `/v1/participants/${hit.participant}/entries/${hit.key_hash}/meta`);
   await provider.goto(first.url + address);
-  await provider.locator(".governing").waitFor({ state: "attached" });
-  assert.ok(await provider.locator(".governing").isHidden());
+  await provider.locator("article").waitFor();
+  assert.equal(await provider.locator("#governing").count(), 0);
   await propose(address, "Take down this entry", "--court <order>", async () => {
     await alice.getByText("Every node deletes this entry's document").waitFor();
     await alice.locator("input[name=passphrase]").fill("not the passphrase");

@@ -45,7 +45,7 @@ async function signIn(user, { base = node.url, ...options } = {}) {
   await page.goto(`${base}/account`);
   await page.locator("a[href*='/v1/session/oidc']").click();
   await logIn(page, user);
-  await page.locator(".account-bar nav, .notice.bad").waitFor();
+  await page.locator(".account-bar nav, main .notice.bad").waitFor();
   return page;
 }
 const offered = (page) => page.locator(".account-bar nav a").allInnerTexts();

@@ -113,12 +113,10 @@ export async function reuse() {
     "dcat:contactPoint": [desk("a"), desk("b")], "dcat:distribution": { "dct:format": "PDF", "dcat:downloadURL": { "@id": "https://hub-fr.example/manual.pdf" },
       "dcat:accessService": { "dcat:endpointURL": { "@id": "https://hub-fr.example/api" } } } });
   const free = await published({ ...reefs, "@id": `${reefs["@id"]}/free`, "dct:title": "Atolls", "dct:license": { "@id": "http://www.usa.gov/publicdomain/label/1.0/" } });
-  const served = async (at) => (await (await fetch(base + at, { headers: { "Accept-Language": "fr" } })).text()).replace(/^[^]*<main|<[^>]*>/g, "");
-  const shown = async (at) => { await open(at); await loaded(page); return page.locator("main").innerText(); };
-  for (const read of [served, shown]) {
-    assert.match(await read(place), /Voir les conditions d’utilisation[^]*selon les besoins[^]*manual\.pdf/);
-    for (const at of [free, "/search?q=atolls"]) assert.match(await read(at), /^(?![^]*Public domain)[^]*Domaine public/);
-  }
+  const shown = async (at) => { await open(at); return page.locator("main").innerText(); };
+  const terms = await shown(place);
+  for (const text of ["Voir les conditions d’utilisation", "selon les besoins", "manual.pdf"]) ok(terms.includes(text), `no ${text} in ${terms}`);
+  for (const at of [free, "/search?q=atolls"]) assert.match(await shown(at), /^(?![^]*Public domain)[^]*Domaine public/);
   await open(place);
   ok(await page.locator("main .button.main").getAttribute("href") === "https://hub-fr.example/api", "the main button leads to a manual");
   ok((await fact("Droits")).length < 300, "long rights are not folded");

@@ -393,7 +393,7 @@ try {
   for (const run of chosen) await run();
   console.log(`${checked()} checks of the page`);
 } catch (error) {
-  for (const context of browser.contexts()) for (const page of context.pages()) console.error(page.url(), (await page.locator("main").innerText()).slice(0, 500));
+  for (const context of browser.contexts()) for (const page of context.pages()) console.error(page.url(), (await page.locator("body").innerText()).slice(0, 500));
   throw error;
 } finally {
   await browser.close();

@@ -3,7 +3,7 @@
 export const base = new URL("..", import.meta.url); /* of this version's files */
 
 /** The languages of the header's menu: each one's own name, by its tag. */
-export const languages = Object.fromEntries([...document.querySelectorAll("#language option")].map((it) => [it.lang, it.text]));
+export const languages = () => Object.fromEntries([...document.querySelectorAll("#language option")].map((it) => [it.lang, it.text]));
 
 /* `names`: how the language calls things, where the browser does not know it; numbers are then written as
  * where English is spoken beside it (Chromium has neither Irish nor Maltese). */

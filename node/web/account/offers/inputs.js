@@ -127,14 +127,14 @@ function textControls(field, value, label) {
     lang: value.language || undefined,
     ...(long ? { rows: 5 } : { type: "text" }),
   });
-  const unlistedOption = value.language && !(value.language in languages) ? [[value.language, value.language]] : [];
+  const unlistedOption = value.language && !(value.language in languages()) ? [[value.language, value.language]] : [];
 
   const choose = () => {
     input.lang = value.language = language.value;
   };
 
   const language = h("select", { class: "language", "aria-label": `${label}: ${t("language")}`, on: { input: choose } },
-    optionsOf([["", "–"], ...unlistedOption, ...Object.entries(languages)], value.language),
+    optionsOf([["", "–"], ...unlistedOption, ...Object.entries(languages())], value.language),
   );
   /* Offer a choice of language if the field takes language tags, if the value has one, or if the field comes from
    * the federation's rules, which is what a `name` indicates. */

@@ -20,7 +20,7 @@ let codeOfName;
  * @type {(codes: string[]) => Map<string, string>}
  */
 function indexByName(codes) {
-  const all = Object.keys(languages).map((tag) => new Intl.DisplayNames(tag, { type: "region" }));
+  const all = Object.keys(languages()).map((tag) => new Intl.DisplayNames(tag, { type: "region" }));
   /** @type {((code: string) => string | undefined)[]} */
   const namers = [...all.map((it) => it.of.bind(it)), country]; /* the reader's language wins */
   return new Map(

@@ -133,7 +133,7 @@ function formatControls() {
  */
 function uploadControls(audienceElement) {
   const file = h("input", { type: "file", accept: ".csv,.xlsx,.ods,.tsv,.txt" });
-  const language = h("select", { name: "language" }, optionsOf(Object.entries(languages), current()));
+  const language = h("select", { name: "language" }, optionsOf(Object.entries(languages()), current()));
   const { dates, decimal, formats } = formatControls();
   /* Clear the selection, or choosing a corrected file with the same name would fire no "change" event. */
   file.addEventListener("click", () => {
