@@ -35,7 +35,7 @@ const textOf = async (locator) => withoutTags(await locator.innerHTML());
 /* Returns the rows of the table that the button downloads, each as an array of cells. */
 async function download(page, button) {
   const [file] = await Promise.all([page.waitForEvent("download"), button.click()]);
-  const cellsOf = (line) => [...line.matchAll(/"((?:[^"]|"")*)"|[^,\ufeff]+/g)].map((it) => it[1] ?? it[0]);
+  const cellsOf = (line) => [...`,${line.replace("\ufeff", "")}`.matchAll(/,(?:"((?:[^"]|"")*)"|([^,]*))/g)].map((it) => it[1] ?? it[2]);
   return readFileSync(await file.path(), "utf8").trimEnd().split("\r\n").map(cellsOf);
 }
 
@@ -95,7 +95,7 @@ function checkStanding(where, name, shown, labels) {
   for (const [pattern, isWanted] of Object.entries(wording))
     if (new RegExp(pattern).test(text) !== isWanted)
       wrong.push(`${where}, ${name}: ${isWanted ? "lacks" : "has"} "${pattern}"${isWanted ? "" : ` in: ${text.match(`.{0,40}(${pattern})`)[0]}`}`);
-  const words = labels.flatMap((it) => it?.split(", ") ?? []); /* a cell may have several */
+  const words = labels.flatMap((it) => it?.split(/, | · /) ?? []); /* a cell may have several */
   const warnings = Object.keys(standing.badges).filter((it) => words.includes(standing.badges[it]));
   same(`${where}, ${name}: warnings`, warnings, wanted);
 }

@@ -84,8 +84,10 @@ void fc_csv_sheet_marks(struct fc_csv_sheet *sheet, const struct fc_fact_rows *r
     if (is_restricted)
         fc_csv_sheet_add(sheet, fc_word(sheet->words, "state.restricted"));
     for (uint32_t i = 0; i < rows->mark_count; i++) {
-        fc_csv_sheet_add(sheet, rows->marks[i].text);
-        fc_csv_sheet_add(sheet, rows->marks[i].warning);
+        const struct fc_row_item *mark = &rows->marks[i];
+        fc_csv_sheet_add(sheet, mark->text ? mark->text : mark->warning);
+        if (mark->text && mark->warning)
+            fc_buf_format(&sheet->cell, " (%s)", mark->warning);
     }
     for (uint32_t i = 0; i < rows->remarks.count; i++)
         fc_csv_sheet_add(sheet, rows->remarks.items[i]);

@@ -437,7 +437,11 @@ static void write_about_costs(const struct comparison *comparison, struct fc_csv
     for (const struct offer *offer = comparison->offers; offer < end; offer++) {
         if (offer->is_cheapest)
             fc_csv_sheet_add(sheet, fc_word(sheet->words, "compare.cheapest"));
-        fc_csv_sheet_marks(sheet, &offer->machine, 0, false);
+        /* The other marks have rows of their own. */
+        struct fc_fact_rows about_cost = offer->machine;
+        about_cost.marks += about_cost.cost_marks_at;
+        about_cost.mark_count = about_cost.cost_mark_count;
+        fc_csv_sheet_marks(sheet, &about_cost, 0, false);
     }
     fc_csv_sheet_end_row(sheet);
 }
