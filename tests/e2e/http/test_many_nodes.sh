@@ -2,7 +2,7 @@
 # The pages of a large federation list a part of its nodes and participants, and say so.
 . "$(dirname "$0")/../lib.sh"
 
-cd "$SCRATCH"
+cd "$SCRATCH" || exit
 {
     "$FEDCAT" key new governor --out governor.key
     "$FEDCAT" federation new --name Large --governor Governor,FR,governor.key --key governor.key --out charter.fcr --home .
