@@ -105,7 +105,7 @@ async function copied() {
     check(`the ${name}`, await page.locator("main").innerText(), "no disk included", "Source: alder.example/imprint", "2024");
     await sound(page, `copy-${name}`);
   }
-  check("the comparison's download", await downloaded(page), "no disk included", "https://alder.example/imprint");
+  check("the comparison's download", await downloaded(page), "Disk (GB),0\r\n", "https://alder.example/imprint");
   await close();
 }
 

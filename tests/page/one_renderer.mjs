@@ -61,6 +61,41 @@ async function downloadsWhatItShows() {
   await close();
 }
 
+async function aTypedBudgetKeepsItsMeaning() {
+  const { page, open, close } = await reader();
+  const budget = page.getByLabel("Highest monthly cost");
+  await open("/search?vcpu_min=8&monthly_max=40");
+  assert.equal(await budget.inputValue(), "40 EUR");
+  await budget.fill("1.000");
+  await budget.press("Enter");
+  await page.locator("#filters").getByText("without a thousands separator").waitFor();
+  assert.equal(await budget.getAttribute("aria-invalid"), "true");
+  await close();
+}
+
+async function theComparisonKeepsTheView(javaScriptEnabled) {
+  const { page, open, close } = await reader({ javaScriptEnabled, colorScheme: "dark" });
+  await open(`${search(LARGE)}&per=hour&column=per-gb`);
+  assert.equal(await page.locator("body").evaluate((it) => getComputedStyle(it).backgroundColor), "rgb(16, 20, 23)");
+  for (const i of [0, 1]) await page.locator("tbody .compare").nth(i).click();
+  await page.locator("#comparing .main").click();
+  for (const name of ["Hourly cost", "Per GB of RAM"]) await page.getByRole("rowheader", { name }).waitFor();
+  const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("link", { name: "This table" }).click()]);
+  assert.match(readFileSync(await file.path(), "utf8"), /^RAM \(GB\),32,32\r\n[^]*^Hourly cost,0\.0410,0\.0423\r\n/m);
+  await close();
+}
+
+async function theBoxStaysInItsPlace() {
+  const { page, open, close } = await reader();
+  const places = [];
+  for (const text of [LARGE, "kubernetes", "zzzzqqq"]) {
+    await open(search(text));
+    places.push(await page.locator("#query").boundingBox());
+  }
+  assert.deepEqual(places, Array(3).fill(places[0]));
+  await close();
+}
+
 async function namesStayInView() {
   const { page, open, close } = await reader({ viewport: { width: 780, height: 720 } });
   await open(`${search(LARGE)}&column=per-vcpu&column=per-gb&column=arch`);
@@ -105,7 +140,7 @@ async function fitsAPhone() {
   put("fr", JSON.stringify({ "@context": "https://schema.org", "@id": `${name}#1`, "@type": "Dataset", name, description: name, publisher: { name } }));
   for (const locale of ["en", "de", "fi"]) {
     const { page, open, close } = await reader({ viewport: PHONE, locale });
-    for (const at of [search(`${LARGE} under 100 euros`), PROVIDER]) {
+    for (const at of [search(`${LARGE} under 100 euros, European provider`), PROVIDER]) {
       await open(at);
       const { y, height } = await page.locator("tbody .monthly").first().boundingBox();
       ok(y + height <= PHONE.height, `the first price of ${at} ends at ${y + height} in ${locale}`);
@@ -165,7 +200,12 @@ async function markupStaysText() {
 
 export async function oneRenderer() {
   await publishMachines();
-  for (const javaScriptEnabled of [true, false]) await aSentenceIsANewQuestion(javaScriptEnabled);
+  for (const javaScriptEnabled of [true, false]) {
+    await aSentenceIsANewQuestion(javaScriptEnabled);
+    await theComparisonKeepsTheView(javaScriptEnabled);
+  }
+  await aTypedBudgetKeepsItsMeaning();
+  await theBoxStaysInItsPlace();
   await downloadsWhatItShows();
   await namesStayInView();
   await fitsAPhone();

@@ -320,7 +320,7 @@ static struct fc_row_item monthly_cell(struct fc_row_builder *builder, struct fc
     if (!converted->figure)
         return cell;
     struct fc_buf footnote = {};
-    fc_buf_format(&footnote, "≈ %s: %s · %s", monthly.currency, converted->rate, converted->source);
+    fc_buf_format(&footnote, "≈ %s · %s", converted->rate, converted->source);
     cell.note = fc_row_join(builder, converted->original, " · ", cell.note);
     cell.footnote = fc_row_take_buf(builder, &footnote);
     return cell;
@@ -371,7 +371,7 @@ void fc_row_cost_cells(struct fc_row_builder *builder, struct fc_row_item cells[
     cells[FC_MACHINE_PER_VCPU] = unit_cost_cell(builder, &monthly, &converted, FC_ATTRIBUTE_VCPU);
     cells[FC_MACHINE_PER_GB] = unit_cost_cell(builder, &monthly, &converted, FC_ATTRIBUTE_RAM);
     add_cost_marks(builder, &monthly, &converted);
-    if (builder->reader->shows_hourly_costs)
+    if (builder->reader->shows_hourly_costs && !(monthly.assumptions >> FC_ASSUMES_HOURS & 1))
         fc_row_add_remark(builder, fc_row_join(builder, message(builder, "field.monthly"), " ÷ ",
                                                assumption_text(builder, FC_ASSUMES_HOURS)));
     fc_row_add_remark(builder, assumed_text(builder, &monthly));

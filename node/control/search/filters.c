@@ -14,6 +14,7 @@
 #include "store/search/parse/dates.h"
 #include "store/search/parse/ranges.h"
 #include "store/util/append.h"
+#include "store/util/ascii.h"
 #include "store/util/text.h"
 #include "store/util/url.h"
 
@@ -162,6 +163,15 @@ struct bound {
     bool is_lower; /* it is the lower end */
 };
 
+bool fc_search_may_group_thousands(struct fc_span amount, char separator)
+{
+    const struct fc_span whole = fc_span_take(&amount, separator);
+    size_t digits = 0;
+    while (digits < amount.len && fc_ascii_digit(amount.data[digits]))
+        digits++;
+    return digits == 3 && !fc_span_eq(whole, fc_span_str("0"));
+}
+
 static bool read_bound(struct reader *reader, const struct bound *bound)
 {
     char text[80];
@@ -173,10 +183,12 @@ static bool read_bound(struct reader *reader, const struct bound *bound)
                              (int)given.len, (const char *)given.data,
                              memchr(given.data, '/', given.len) ? "" : bound->default_unit);
     char *comma = strchr(text, ',');
-    /* Turn a decimal comma into a point. A comma before exactly three digits may separate
-     * thousands, so it is left alone, unless the amount starts with "0,". */
-    if (comma && (strspn(comma + 1, "0123456789") != 3 || strncmp(text + 1, "=0,", 3) == 0))
+    if (comma && !fc_search_may_group_thousands(given, ','))
         *comma = '.';
+    /* Someone who types a budget of "1.000" does not mean one euro. */
+    if (reader->filters->from_form && bound->field == FC_QUERY_MONTHLY &&
+        fc_search_may_group_thousands(given, '.'))
+        return refuse(reader, bound->name, bound->advice, given);
     if (len < 0 || (size_t)len >= sizeof text ||
         !fc_query_value(bound->field, fc_span_str(text), &known))
         return refuse(reader, bound->name, bound->advice, given);
@@ -200,8 +212,9 @@ static bool read_highest_costs(struct reader *reader)
     static const struct bound price = {
         "price_max", FC_QUERY_PRICE, "/month",
         "an amount such as 10 EUR/month (or /hour, /year, /GB-month)"};
-    static const struct bound monthly = {"monthly_max", FC_QUERY_MONTHLY, "",
-                                         "an amount such as 50 or 49.99 CHF"};
+    static const struct bound monthly = {
+        "monthly_max", FC_QUERY_MONTHLY, "",
+        "an amount such as 50 or 49.99 CHF, without a thousands separator"};
     return read_bound(reader, &price) && read_bound(reader, &monthly);
 }
 

@@ -48,4 +48,8 @@ bool fc_search_facets(struct fc_span list, uint32_t *facets, uint32_t *attribute
 void fc_search_query_string_add(struct fc_buf *query_string, const char *name,
                                 struct fc_span value);
 
+/* Whether the first such separator is before exactly three digits, as in "1,000" but not "0,125".
+ */
+bool fc_search_may_group_thousands(struct fc_span amount, char separator);
+
 #endif

@@ -62,6 +62,8 @@ static bool add_budget(struct fc_buf *out, struct fc_span range)
     if (!fc_span_has_at(range, 0, "<=") || range.len >= sizeof text)
         return false;
     const struct fc_span money = fc_span_from(range, strlen("<="));
+    if (fc_search_may_group_thousands(money, '.')) /* a form would refuse it */
+        return false;
     if (is_number(money)) {
         fc_search_query_string_add(out, "monthly_max", money);
         return true;

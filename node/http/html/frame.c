@@ -1,7 +1,9 @@
 #include "node/http/html/frame.h"
 
 #include "node/control/i18n/locale.h"
+#include "node/control/rows/machine_columns.h"
 #include "node/http/html/parts.h"
+#include "node/http/html/table_view.h"
 #include "node/http/server/privacy.h"
 #include "node/http/server/site_branding.h"
 
@@ -100,6 +102,25 @@ void fc_frame_header(struct fc_buf *out, struct fc_html_page *page)
 
 /* -- the footer -------------------------------------------------------------------------------- */
 
+static void put_hidden(struct fc_buf *out, const char *name, const char *value)
+{
+    fc_markup(out, nullptr, "<input type=\"hidden\" name=\"%s\" value=\"%s\">", name, value);
+}
+
+/* The comparison opens with the currency, the period and the columns of this page. */
+static void put_view_fields(struct fc_buf *out, const struct fc_html_page *page)
+{
+    struct fc_table_view view;
+    fc_table_view_read(page->call, &view);
+    if (page->currency && strcmp(page->currency, "EUR") != 0)
+        put_hidden(out, "currency", page->currency);
+    if (view.is_hourly)
+        put_hidden(out, "per", "hour");
+    for (unsigned i = 0; i < FC_MACHINE_CELLS; i++)
+        if (view.is_added[i])
+            put_hidden(out, "column", fc_machine_column_name(i));
+}
+
 static void put_comparison_bar(struct fc_buf *out, struct fc_html_page *page)
 {
     fc_markup(out, page->words,
@@ -109,9 +130,7 @@ static void put_comparison_bar(struct fc_buf *out, struct fc_html_page *page)
     for (uint64_t count = 0; count <= FC_COMPARED_MAX; count++)
         fc_markup(out, nullptr, "<span class=\"chosen\" hidden>%s</span>",
                   fc_page_counted(page, "compare.chosen", count, nullptr));
-    if (page->currency && strcmp(page->currency, "EUR") != 0)
-        fc_markup(out, nullptr, "<input type=\"hidden\" name=\"currency\" value=\"%s\">",
-                  page->currency);
+    put_view_fields(out, page);
     fc_markup(
         out, page->words,
         "<span class=\"badge warn\" hidden>%s</span>"

@@ -155,7 +155,7 @@ void fc_page_footnote_numbers(struct fc_html_page *page, const struct fc_machine
     for (struct fc_span rest = fc_span_str(list); rest.len > 0;) {
         const unsigned long number =
             strtoul((const char *)fc_span_take(&rest, ',').data, nullptr, 10);
-        fc_buf_format(&texts, "%s%s", texts.len > 0 ? "\n" : "",
+        fc_buf_format(&texts, "%s%s", texts.len > 0 ? "; " : "",
                       fc_machine_summary_footnote(summary, (unsigned)number));
     }
     if (list[0])

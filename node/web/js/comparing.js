@@ -66,8 +66,7 @@ bar?.addEventListener("reset", () => {
 
 bar?.addEventListener("submit", (event) => {
   const query = new URLSearchParams(chosen.map((id) => ["e", id]));
-  const currency = new FormData(bar).get("currency");
-  if (currency) query.set("currency", String(currency));
+  for (const [name, value] of new FormData(bar)) if (name !== "e") query.append(name, String(value));
   event.preventDefault();
   location.assign(withLanguage(`${bar.action}?${query}`));
 });

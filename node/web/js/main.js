@@ -46,17 +46,17 @@ function offerLanguages() {
   for (const name of ["click", "auxclick"]) document.addEventListener(name, keepLanguage, { capture: true });
 }
 
-/** The menu closes on Escape, and when it is left. */
-function closeMenu() {
-  const menu = /** @type {HTMLDetailsElement} */ (document.querySelector("#top .menu"));
-  menu.addEventListener("keydown", (event) => {
-    if (event.key !== "Escape") return;
-    menu.open = false;
-    menu.querySelector("summary")?.focus();
+/** A menu closes on Escape, and when it is left. */
+function closeMenus() {
+  const open = "details[open]:is(.menu, .column-choice)";
+  document.addEventListener("keydown", (event) => {
+    const menu = event.key === "Escape" ? closest(event, open) : null;
+    menu?.removeAttribute("open");
+    menu?.querySelector("summary")?.focus();
   });
   for (const name of ["click", "focusin"])
     document.addEventListener(name, (event) => {
-      if (!closest(event, "#top .menu")) menu.open = false;
+      for (const menu of document.querySelectorAll(open)) if (menu !== closest(event, open)) menu.removeAttribute("open");
     });
 }
 
@@ -122,7 +122,7 @@ async function copy(event) {
 
 offerLooks();
 offerLanguages();
-closeMenu();
+closeMenus();
 followSession();
 followKeys();
 document.addEventListener("click", copy);

@@ -99,7 +99,11 @@ async function load(address, { instead = false, isTyped = false }) {
     shown = location.search;
     unreachable.hidden = true;
     replaceHead(page);
+    const focused = document.activeElement;
+    const words = focused?.textContent;
     for (const part of document.querySelectorAll("#main, #comparing")) morph(part);
+    /* The morph may have turned a link into another one. */
+    if (focused instanceof HTMLAnchorElement && focused.textContent !== words) focused.blur();
     settle(address.hash);
   } catch {
     if (own.signal.aborted) return;

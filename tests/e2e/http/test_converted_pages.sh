@@ -31,7 +31,7 @@ eventually 30 has_rates
 signed="Invented rates for the demo, signed by Hub"
 page /search q=vcpu:2
 said '≈ €88.00</td>.*>USD 110<'
-said "USD: rate 1 EUR = 1.25 USD of .*$signed"
+said "≈ rate 1 EUR = 1.25 USD of .*$signed"
 said "exchange rates lack a currency"
 said " selected>EUR"
 page /search q=backup

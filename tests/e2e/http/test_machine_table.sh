@@ -169,7 +169,7 @@ terminal() {
     said '^Cedar Oy  *Lynx  *16  64 GB  320 GB  Helsinki (FI)  *€24.00  ARM, shared cores, copy'
     said 'Porto.*≈ €88.00  USD 110'
     said '^All rows: excl. VAT'
-    said '≈ USD: rate 1 EUR = 1.25 USD of .*signed by'
+    said '≈ rate 1 EUR = 1.25 USD of .*signed by'
     for width in 80 60; do
         at_terminal $width "$big currency:EUR"
         said 'Lynx.* 16  64 GB.*€24'

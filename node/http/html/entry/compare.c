@@ -446,6 +446,32 @@ static void write_about_costs(const struct comparison *comparison, struct fc_csv
     fc_csv_sheet_end_row(sheet);
 }
 
+/* A size is a number, with its unit in the label. Returns false if the line is of another kind, or
+ * an offer has flavours, whose range stays text. */
+static bool write_quantities(const struct comparison *comparison, const char *line,
+                             struct fc_csv_sheet *sheet)
+{
+    const struct offer *first = comparison->offers, *end = first + comparison->count;
+    const enum fc_attribute attribute = fc_attribute_named(fc_span_str(line));
+    if (attribute == FC_ATTRIBUTES || fc_attributes[attribute].type != FC_ATTRIBUTE_QUANTITY)
+        return false;
+    for (const struct offer *offer = first; offer < end; offer++) {
+        if (cell_of(comparison, offer, line).kind == NOTHING)
+            continue;
+        const struct fc_attribute_values *values = offer->shown->document.about.attributes;
+        if (!values || !values->of[attribute].is_known)
+            return false;
+    }
+    fc_csv_sheet_heading(sheet, label_of(comparison, line), fc_attribute_unit_symbol(attribute));
+    for (const struct offer *offer = first; offer < end; offer++)
+        if (cell_of(comparison, offer, line).kind == NOTHING)
+            fc_csv_sheet_text(sheet, fc_word(sheet->words, "offer.unsaid"));
+        else
+            fc_csv_sheet_attribute(sheet, offer->shown->document.about.attributes, attribute);
+    fc_csv_sheet_end_row(sheet);
+    return true;
+}
+
 static void write_table(struct comparison *comparison, struct fc_csv_sheet *sheet)
 {
     struct fc_html_page *page = &comparison->page;
@@ -463,7 +489,7 @@ static void write_table(struct comparison *comparison, struct fc_csv_sheet *shee
     fc_csv_sheet_end_row(sheet);
     for (size_t k = 0; k < comparison->line_count; k++) {
         const char *line = comparison->lines[k];
-        if (!has_cells(comparison, line))
+        if (!has_cells(comparison, line) || write_quantities(comparison, line, sheet))
             continue;
         fc_csv_sheet_text(sheet, label_of(comparison, line));
         for (const struct offer *offer = first; offer < end; offer++)

@@ -35,7 +35,7 @@ static void reply_csv(struct fc_http_call *call, enum fc_page_search_text manner
     if (err == FC_OK)
         err = write(&search, &file);
     if (err == FC_OK)
-        fc_page_reply_csv(call, "fedcat.csv", &file);
+        fc_page_reply_csv(call, "fedcat-table.csv", &file);
     else
         refuse(&search, err);
     fc_buf_finish(&file);

@@ -19,7 +19,8 @@ struct form {
     struct fc_search_parameters values;
     /* For each of `filter_names`, how many of its values a visible field has. */
     size_t shown[sizeof filter_names / sizeof filter_names[0]];
-    bool is_used; /* a field of the group that is being written has a value */
+    bool is_used;   /* a field of the group that is being written has a value */
+    bool has_fault; /* one of its typed fields is invalid */
 };
 
 static struct fc_span value_of(const struct form *form, const char *name)
@@ -175,18 +176,35 @@ static bool put_certificates(struct form *form)
 
 /* -- typed filters ----------------------------------------------------------------------------- */
 
-/* Appends a field with its label. The field's tag stays open for further attributes. */
-static void begin_field(struct form *form, const char *name, const char *label)
+/* Whether the search is invalid because of this field. */
+static bool is_faulty(const struct form *form, const char *name)
 {
-    note_shown(form, name, 1);
-    fc_page_put(form->page,
-                "<label>%s<input class=\"field\" type=\"text\" autocomplete=\"off\" id=\"f-%s\" "
-                "name=\"%s\" value=\"%.*s\"",
-                label, name, name, FC_SPAN_ARGS(value_of(form, name)));
+    return strstr(form->search->fault, fc_page_format(form->page, "\"%s\"", name)) != nullptr;
 }
 
+/* Appends a field with its label. The field's tag stays open for further attributes. */
+static void begin_field_with(struct form *form, const char *name, const char *label,
+                             struct fc_span value)
+{
+    note_shown(form, name, 1);
+    form->has_fault |= is_faulty(form, name);
+    fc_page_put(form->page,
+                "<label>%s<input class=\"field\" type=\"text\" autocomplete=\"off\" id=\"f-%s\" "
+                "name=\"%s\" value=\"%.*s\" aria-invalid=\"%s\"",
+                label, name, name, FC_SPAN_ARGS(value), is_faulty(form, name) ? "true" : "false");
+}
+
+static void begin_field(struct form *form, const char *name, const char *label)
+{
+    begin_field_with(form, name, label, value_of(form, name));
+}
+
+/* On a phone, the message beside the results is out of sight. */
 static void end_fields(struct form *form, const char *group)
 {
+    if (form->has_fault)
+        fc_page_put(form->page, "<p class=\"small fault\" lang=\"en\">%s</p>", form->search->fault);
+    form->has_fault = false;
     fc_page_put(form->page,
                 "<button class=\"button small\" id=\"apply-%s\">{filter.apply}</button></div>",
                 group);
@@ -221,6 +239,16 @@ static void put_place_field(struct form *form)
     end_fields(form, "place");
 }
 
+/* An amount gets the currency in which it was read, so that choosing another does not change it. */
+static struct fc_span budget_of(const struct form *form)
+{
+    const struct fc_span budget = value_of(form, "monthly_max");
+    if (!form->result || budget.len == 0 || !fc_span_is_made_of(budget, "0123456789.,"))
+        return budget;
+    return fc_span_str(
+        fc_page_format(form->page, "%.*s %s", FC_SPAN_ARGS(budget), form->page->currency));
+}
+
 static void put_cost_fields(struct form *form)
 {
     static const char *const names[] = {"monthly_max", "min-term", nullptr};
@@ -230,7 +258,8 @@ static void put_cost_fields(struct form *form)
     if (!has_any(form, names) && !has_values(form, FC_QUERY_PRICE, "paid"))
         return;
     fc_page_put(page, "<div class=\"typed\">");
-    begin_field(form, "monthly_max", fc_word(page->words, "filter.monthly_max"));
+    begin_field_with(form, "monthly_max", fc_word(page->words, "filter.monthly_max"),
+                     budget_of(form));
     note_shown(form, "min-term", 1);
     /* An amount without a currency is in the one that the reader has chosen. */
     fc_page_put(
@@ -258,10 +287,10 @@ static void put_date_fields(struct form *form)
             fc_page_put(page, "<fieldset class=\"typed dates\"><legend>%s</legend>",
                         fc_word(page->words, labels[i / 2]));
         begin_field(form, ends[i], fc_word(page->words, is_start ? "filter.from" : "filter.to"));
-        fc_page_put(
-            page,
-            " pattern=\"%s\" title=\"{filter.date_hint}\" aria-describedby=\"date-hint\"></label>",
-            "\\s*\\d{4}(-(0[1-9]|1[0-2])(-(0[1-9]|[12]\\d|3[01]))?)?\\s*");
+        fc_page_put(page,
+                    " placeholder=\"2024-05-31\" pattern=\"%s\" title=\"{filter.date_hint}\" "
+                    "aria-describedby=\"date-hint\"></label>",
+                    "\\s*\\d{4}(-(0[1-9]|1[0-2])(-(0[1-9]|[12]\\d|3[01]))?)?\\s*");
         if (!is_start)
             fc_page_put(page, "</fieldset>");
     }

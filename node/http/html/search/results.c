@@ -20,7 +20,8 @@ void fc_page_result_controls(const struct fc_page_search *search, const char *fo
         .form = form,
         .view = &search->view,
         .has_cells = search->is_table ? table.summary.has_cells : (bool[FC_MACHINE_CELLS]){},
-        .exchange = has_costs(search) ? &search->result->exchange : nullptr,
+        .exchange =
+            has_costs(search) || search->is_currency_chosen ? &search->result->exchange : nullptr,
         .is_currency_chosen = search->is_currency_chosen};
     fc_page_view_controls(search->page, &controls);
     fc_machine_table_finish(&table);
