@@ -78,7 +78,7 @@ assert.deepEqual(negotiation, {
     offer_ids: found.find((it) => it.id === "urn:x:maker:registry").offers,
 });
 const page = await (await answer(`/entry/${participant}/${key_hash}`, "text/html")).text();
-for (const text of Object.values(negotiation).flat()) assert(page.includes(`<code>${text}</code>`), `${text} is not on the page`);
+for (const text of Object.values(negotiation).flat()) assert(page.includes(`data-original>${text}<`), `${text} is not on the page`);
 
 // the same by other words, and one after the other
 const linked = await byLink(read, base, 1, { filter: [[type, "=", registry]] });

@@ -50,7 +50,7 @@ grep -q "of $entries entries so far" "$SCRATCH/answer" || fail "it is not said h
 retry_after=$(curl -s -o "$SCRATCH/answer" -w '%header{retry-after}' "$search")
 [ "$retry_after" = "$(jq .progress.seconds_left "$SCRATCH/answer")" ] || fail "Retry-After is not the time that is left"
 curl -s "$url/search?q=health" | grep 'http-equiv="refresh"' >/dev/null || fail "the page does not retry"
-curl -s "$url/search?q=health" | grep "Entries indexed: [0-9]* / $entries. Estimated time left: [0-9]* s" >/dev/null ||
+curl -s "$url/search?q=health" | tr -d , | grep "Entries indexed: [0-9]* / $entries. Estimated time left: [0-9]* s" >/dev/null ||
     fail "the page does not say how far it is"
 refused 6 "the search index is being rebuilt" fc solo search health
 [ "$(curl -s "$url/metrics" | sed -n 's/^fedcat_index_ready //p')" = 0 ] || fail "no count of it"
