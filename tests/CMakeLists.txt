@@ -235,7 +235,7 @@ fc_add_test(lint_javascript COMMAND ${here}/check-new --only javascript LABELS a
             PACKAGES lint node)
 # clang-tidy needs the headers that the build generates.
 set(tidy ${here}/check-new --only c)
-set(fully_analysed 7fb3cd7bb) # every file of this commit has passed the path analysis
+set(fully_analysed 18072b631) # every file of this commit has passed the path analysis
 fc_add_test(lint_c COMMAND ${tidy} --baseline ${fully_analysed} ${PROJECT_BINARY_DIR}
             LABELS all always first NEEDS fedcat PACKAGES lint TIMEOUT 3000)
 fc_add_test(lint_c_all_paths COMMAND ${tidy} ${PROJECT_BINARY_DIR}
